@@ -25,6 +25,9 @@ public interface Attempt {
    */
   void progress(Map<String, Object> progress);
 
+  /** What this attempt noted last; until it has, what a lost one did. Empty if neither has. */
+  Map<String, Object> lastProgress();
+
   /**
    * Waits a little between two looks at the target, while heartbeats go on.
    *

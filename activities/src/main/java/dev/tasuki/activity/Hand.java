@@ -14,7 +14,7 @@ import dev.tasuki.catalogue.ActionContract;
  * @param <I> the contract's input record
  * @param <O> the contract's output
  */
-public interface Hand<I extends Record, O> {
+public sealed interface Hand<I extends Record, O> permits ReadingHand, PreparingHand {
   ActionContract<I, O> contract();
 
   /**

@@ -279,24 +279,13 @@ public final class HandsActivity implements DynamicActivity {
   private <I extends Record, O> ActionAnswer act(Hand<I, O> hand, I input, Attempt attempt) {
     ActionCall call = attempt.call();
     ContractFacts facts = hand.contract().facts(call.input());
-    if (facts.risk().changes()) {
-      if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
-        throw new RunbookException(
-            RunbookError.NOT_ALLOWED,
-            hand.contract().name()
-                + " did not act: a run in mode "
-                + call.mode().word()
-                + " changes nothing");
-      }
-      // An attempt before this one may have made the change, and with it what a look sees: then
-      // only the hand can tell its own change from somebody else's. One that prepares compares by
-      // itself.
-      if (!(hand instanceof PreparingHand)
-          && call.attempt() == 1
-          && call.approvedFacts().isPresent()
-          && !facts.approvalFacts().isEmpty()) {
-        ApprovedFacts.check(facts, call, hand.look(input, attempt).facts());
-      }
+    if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          hand.contract().name()
+              + " did not act: a run in mode "
+              + call.mode().word()
+              + " changes nothing");
     }
     Hand.Outcome<O> outcome = hand.act(input, attempt);
     ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());

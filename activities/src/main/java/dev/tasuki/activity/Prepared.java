@@ -1,31 +1,50 @@
 package dev.tasuki.activity;
 
-import java.util.Collections;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.record.Mode;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A change as a hand would make it, before anything is sent.
+ * A change as a hand would make it, before anything is sent. Only {@link PreparingHand} can send
+ * it.
  *
- * @param facts that an approval rests on, as they are now
- * @param factsAfterLoss the same once a request of this step may have made the change, and with it
- *     other facts
- * @param effects lines for people
- * @param rehearsal asks the target whether it would take the change
- * @param sending sends it, where there is something to change
+ * <p>Each has the facts that an approval rests on, as they are now, and its effects as lines for
+ * people.
  */
-public record Prepared<O>(
-    SortedMap<String, Object> facts,
-    SortedMap<String, Object> factsAfterLoss,
-    List<String> effects,
-    Runnable rehearsal,
-    Supplier<Hand.Outcome<O>> sending) {
-  public Prepared {
-    facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
-    factsAfterLoss = Collections.unmodifiableSortedMap(new TreeMap<>(factsAfterLoss));
-    effects = List.copyOf(effects);
+public final class Prepared<O> {
+
+  private final SortedMap<String, Object> facts;
+  private final SortedMap<String, Object> factsAfterLoss;
+  private final Function<Fidelity, Look> looking;
+  private final Supplier<Rest<O>> sending;
+
+  /** What is left to do once no conflict may start the change again. */
+  interface Rest<O> {
+    Hand.Outcome<O> finish();
+  }
+
+  private Prepared(
+      Map<String, ?> facts,
+      Map<String, ?> factsAfterLoss,
+      Function<Fidelity, Look> looking,
+      Supplier<Rest<O>> sending) {
+    this.facts = new TreeMap<>(facts);
+    this.factsAfterLoss = new TreeMap<>(factsAfterLoss);
+    this.looking = looking;
+    this.sending = sending;
+  }
+
+  private static <O> Prepared<O> of(
+      Map<String, ?> facts, Supplier<List<String>> effects, Supplier<Rest<O>> sending) {
+    return new Prepared<>(
+        facts, facts, fidelity -> new Look(new TreeMap<>(facts), effects.get(), fidelity), sending);
   }
 
   /**
@@ -34,9 +53,8 @@ public record Prepared<O>(
    * @param sending sends it, and tells what came of it
    */
   public static <O> Prepared<O> change(
-      SortedMap<String, Object> facts, List<String> effects, Supplier<O> sending) {
-    return new Prepared<>(
-        facts, facts, effects, () -> {}, () -> new Hand.Outcome<>(sending.get(), true));
+      Map<String, ?> facts, List<String> effects, Supplier<O> sending) {
+    return awaited(facts, effects, sending, output -> new Hand.Outcome<>(output, true));
   }
 
   /**
@@ -46,17 +64,74 @@ public record Prepared<O>(
    *     and its undo's to take back
    */
   public static <O> Prepared<O> nothing(
-      SortedMap<String, Object> facts, List<String> effects, O output, boolean ours) {
-    return new Prepared<>(facts, facts, effects, () -> {}, () -> new Hand.Outcome<>(output, ours));
+      Map<String, ?> facts, List<String> effects, O output, boolean ours) {
+    return inSteps(facts, () -> effects, () -> new Hand.Outcome<>(output, ours));
   }
 
-  /** The same with a rehearsal. */
+  /**
+   * Something is to be asked for, and its end waited for.
+   *
+   * @param waiting gets what {@code sending} returned; a conflict here does not send it again
+   */
+  public static <S, O> Prepared<O> awaited(
+      Map<String, ?> facts,
+      List<String> effects,
+      Supplier<S> sending,
+      Function<S, Hand.Outcome<O>> waiting) {
+    return of(
+        facts,
+        () -> effects,
+        () -> {
+          S sent = sending.get();
+          return () -> waiting.apply(sent);
+        });
+  }
+
+  /**
+   * A change of several requests, such as a drain.
+   *
+   * @param effects worked out for a look only, so they may take further reads
+   * @param steps run once; they handle conflicts themselves
+   */
+  public static <O> Prepared<O> inSteps(
+      Map<String, ?> facts, Supplier<List<String>> effects, Supplier<Hand.Outcome<O>> steps) {
+    return of(facts, effects, () -> steps::get);
+  }
+
+  /** The same, of which a look asks the target whether it would take the change. */
   public Prepared<O> rehearsedBy(Runnable asking) {
-    return new Prepared<>(facts, factsAfterLoss, effects, asking, sending);
+    return lookedAtBy(
+        fidelity -> {
+          asking.run();
+          return looking.apply(fidelity);
+        });
   }
 
-  /** The same, whose facts are others once the change may have been made. */
-  public Prepared<O> afterLoss(SortedMap<String, Object> others) {
-    return new Prepared<>(facts, others, effects, rehearsal, sending);
+  /** Likewise, but a run that only diagnoses asks nothing, and its look proves nothing. */
+  public Prepared<O> rehearsedUnlessDiagnosing(ActionCall call, Runnable asking) {
+    return call.mode() == Mode.DIAGNOSE
+        ? lookedAtBy(_ -> looking.apply(Fidelity.NONE))
+        : rehearsedBy(asking);
+  }
+
+  /** The same, whose facts are others once a request of this step may have made the change. */
+  public Prepared<O> afterLoss(Map<String, ?> others) {
+    return new Prepared<>(facts, others, looking, sending);
+  }
+
+  private Prepared<O> lookedAtBy(Function<Fidelity, Look> other) {
+    return new Prepared<>(facts, factsAfterLoss, other, sending);
+  }
+
+  SortedMap<String, Object> facts(boolean triedBefore) {
+    return triedBefore ? factsAfterLoss : facts;
+  }
+
+  Look look(Fidelity promised) {
+    return looking.apply(promised);
+  }
+
+  Rest<O> send() {
+    return sending.get();
   }
 }

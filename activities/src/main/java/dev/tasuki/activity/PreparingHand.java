@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A hand that makes one change. It says in {@link #prepare} what there is to do; what people
+ * A hand that changes something. It says in {@link #prepare} what there is to do; what people
  * approved is compared with that here, for all of them, and only then it is sent.
  */
-public interface PreparingHand<I extends Record, O> extends Hand<I, O> {
+public non-sealed interface PreparingHand<I extends Record, O> extends Hand<I, O> {
   /** Reads the target and decides; changes nothing. */
   Prepared<O> prepare(I input, Attempt attempt);
 
@@ -26,26 +26,20 @@ public interface PreparingHand<I extends Record, O> extends Hand<I, O> {
   @Override
   default Outcome<O> act(I input, Attempt attempt) {
     AtomicBoolean tried = new AtomicBoolean(attempt.call().attempt() > 1);
-    return readAgain(
-        attempt,
-        () -> {
-          Prepared<O> prepared = prepare(input, attempt);
-          ApprovedFacts.check(
-              facts(input, attempt),
-              attempt.call(),
-              tried.getAndSet(true) ? prepared.factsAfterLoss() : prepared.facts());
-          return prepared.sending().get();
-        });
+    Prepared.Rest<O> rest =
+        readAgain(
+            attempt,
+            () -> {
+              Prepared<O> prepared = prepare(input, attempt);
+              ApprovedFacts.check(
+                  facts(input, attempt), attempt.call(), prepared.facts(tried.getAndSet(true)));
+              return prepared.send();
+            });
+    return rest.finish();
   }
 
   @Override
   default Look look(I input, Attempt attempt) {
-    return readAgain(
-        attempt,
-        () -> {
-          Prepared<O> prepared = prepare(input, attempt);
-          prepared.rehearsal().run();
-          return new Look(prepared.facts(), prepared.effects(), contract().dryRun());
-        });
+    return readAgain(attempt, () -> prepare(input, attempt).look(contract().dryRun()));
   }
 }

@@ -141,6 +141,11 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   }
 
   @Override
+  public Map<String, Object> lastProgress() {
+    return progress;
+  }
+
+  @Override
   public void pause(Duration duration) {
     refuseIfEnded();
     try {

@@ -1,8 +1,9 @@
 /**
  * How hands are called: dispatch, fencing, heartbeats, and the one place where failures are mapped.
  *
- * <p>Enter by {@link dev.tasuki.activity.Hand}, or, for one that makes a single change, by {@link
- * dev.tasuki.activity.PreparingHand}. No client of any system comes in; those stand in packages of
+ * <p>A hand is a {@link dev.tasuki.activity.ReadingHand}, or a {@link
+ * dev.tasuki.activity.PreparingHand} if it changes something. Calls enter by {@link
+ * dev.tasuki.activity.HandsActivity}. No client of any system comes in; those stand in packages of
  * their own.
  */
 @NullMarked

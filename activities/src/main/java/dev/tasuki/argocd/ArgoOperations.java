@@ -1,10 +1,13 @@
 package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
@@ -12,12 +15,14 @@ import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Has Argo CD carry out one operation, and sees to its end. */
 final class ArgoOperations {
@@ -27,6 +32,7 @@ final class ArgoOperations {
   private final OneObject place;
   private final Attempt attempt;
   private final InstantSource clock;
+  private final Instant until;
   private final String shown;
 
   ArgoOperations(
@@ -34,24 +40,44 @@ final class ArgoOperations {
       Attempt attempt,
       InstantSource clock,
       String namespace,
-      String application) {
+      String application,
+      Duration within) {
     this.place = ArgoApplication.place(clients, attempt, namespace, application);
     this.attempt = attempt;
     this.clock = clock;
+    this.until = clock.instant().plus(within);
     this.shown = "Application \"%s/%s\"".formatted(namespace, application);
   }
 
+  ArgoApplication read(String action) {
+    return new ArgoApplication(place.getToChange(action));
+  }
+
   /**
-   * Asks for it, unless a lost attempt has, and waits for its end.
+   * Prepares to ask for an operation, unless a lost attempt has, and to wait for its end.
    *
-   * @param action that asks
-   * @param decide the operation, from the Application as it is now; throws where it must not be
+   * @param operation throws where it must not be
    */
-  OperationEnd run(
-      String action, Duration within, Function<ArgoApplication, SortedMap<String, Object>> decide) {
-    Instant until = clock.instant().plus(within);
-    ArgoApplication asked = Conflicts.readAgain(attempt, () -> ask(action, decide));
-    return end(asked, until);
+  Prepared<OperationEnd> prepare(
+      ArgoApplication read,
+      Map<String, Object> facts,
+      List<String> effects,
+      Supplier<SortedMap<String, Object>> operation,
+      boolean dryRun) {
+    Function<ArgoApplication, Hand.Outcome<OperationEnd>> waiting =
+        asked -> {
+          OperationEnd end = end(asked);
+          return new Hand.Outcome<>(dryRun ? end.tried() : end, !dryRun);
+        };
+    if (read.made(attempt.call()).isPresent()) {
+      return Prepared.awaited(facts, effects, () -> read, waiting)
+          .afterLoss(Resumed.approved(attempt.call()));
+    }
+    List<String> lines = new ArrayList<>(effects);
+    if (!read.ended()) {
+      lines.add("refused as long as another operation is under way: " + read.operation());
+    }
+    return Prepared.awaited(facts, lines, () -> ask(read, operation.get()), waiting);
   }
 
   /**
@@ -85,13 +111,7 @@ final class ArgoOperations {
     }
   }
 
-  private ArgoApplication ask(
-      String action, Function<ArgoApplication, SortedMap<String, Object>> decide) {
-    ArgoApplication read = new ArgoApplication(place.getToChange(action));
-    if (read.made(attempt.call()).isPresent()) {
-      return read;
-    }
-    SortedMap<String, Object> operation = decide.apply(read);
+  private ArgoApplication ask(ArgoApplication read, SortedMap<String, Object> operation) {
     if (!read.ended()) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
@@ -113,7 +133,7 @@ final class ArgoOperations {
     return new ArgoApplication(place.merge(read.object(), patch, ""));
   }
 
-  private OperationEnd end(ArgoApplication asked, Instant until) {
+  private OperationEnd end(ArgoApplication asked) {
     ArgoApplication now = asked;
     while (true) {
       if (now.made(attempt.call()).isEmpty()) {

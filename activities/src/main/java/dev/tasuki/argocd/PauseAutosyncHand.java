@@ -1,22 +1,18 @@
 package dev.tasuki.argocd;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.PauseAutosync.Input;
 import dev.tasuki.catalogue.argocd.PauseAutosync.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
-final class PauseAutosyncHand implements Hand<Input, Output> {
+final class PauseAutosyncHand implements ObjectHand<Input, Output> {
   private final KubernetesClients clients;
 
   PauseAutosyncHand(KubernetesClients clients) {
@@ -37,56 +33,35 @@ final class PauseAutosyncHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          OneObject place = place(input, attempt);
-          ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
-          ApprovedFacts.check(
-              contract().facts(attempt.call().input()), attempt.call(), identity(read));
-          String mark = RunMark.of(attempt.call().run());
-          if (!read.syncsByItself()) {
-            // Ours if a lost attempt did it: then it is this step's change, and its undo's to take
-            // back.
-            boolean ours = read.hasAutomatedSync() && read.pausedBy().equals(mark);
-            return new Outcome<>(new Output(ours, revision(read)), ours);
-          }
-          rehearse(place, read, mark);
-          var _ = place.merge(read.object(), patch(mark), "");
-          return new Outcome<>(new Output(true, revision(read)), true);
-        });
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          OneObject place = place(input, attempt);
-          ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
-          List<String> effects = new ArrayList<>();
-          if (!read.syncsByItself()) {
-            effects.add(
-                "%s does not sync by itself; it is left as it is".formatted(input.application()));
-            return new Look(identity(read), effects, contract().dryRun());
-          }
-          effects.add(
-              "Argo CD no longer brings %s back to what Git says; it is at %s"
-                  .formatted(input.application(), revision(read)));
-          read.owner()
-              .ifPresent(
-                  owner -> effects.add(owner + " made the Application and may switch it on again"));
-          if (attempt.call().mode() == Mode.DIAGNOSE) {
-            return new Look(identity(read), effects, Fidelity.NONE);
-          }
-          rehearse(place, read, RunMark.of(attempt.call().run()));
-          return new Look(identity(read), effects, contract().dryRun());
-        });
-  }
-
-  private OneObject place(Input input, Attempt attempt) {
-    return ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    OneObject place =
+        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+    ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
+    String mark = RunMark.of(attempt.call().run());
+    if (!read.syncsByItself()) {
+      boolean ours = read.hasAutomatedSync() && read.pausedBy().equals(mark);
+      return Prepared.nothing(
+          identity(read),
+          List.of("%s does not sync by itself; it is left as it is".formatted(input.application())),
+          new Output(ours, revision(read)),
+          ours);
+    }
+    List<String> effects = new ArrayList<>();
+    effects.add(
+        "Argo CD no longer brings %s back to what Git says; it is at %s"
+            .formatted(input.application(), revision(read)));
+    read.owner()
+        .ifPresent(
+            owner -> effects.add(owner + " made the Application and may switch it on again"));
+    return Prepared.change(
+            identity(read),
+            effects,
+            () -> {
+              rehearse(place, read, mark);
+              var _ = place.merge(read.object(), patch(mark), "");
+              return new Output(true, revision(read));
+            })
+        .rehearsedUnlessDiagnosing(attempt.call(), () -> rehearse(place, read, mark));
   }
 
   /** A server that does not know the field forgets it, and the sync would go on. */

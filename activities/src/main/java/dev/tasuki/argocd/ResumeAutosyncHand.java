@@ -1,20 +1,16 @@
 package dev.tasuki.argocd;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Input;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
-import dev.tasuki.record.Mode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Takes back this run's own pause of an automated sync. */
-final class ResumeAutosyncHand implements Hand<Input, Output> {
+final class ResumeAutosyncHand implements ObjectHand<Input, Output> {
   private final KubernetesClients clients;
 
   ResumeAutosyncHand(KubernetesClients clients) {
@@ -36,51 +32,27 @@ final class ResumeAutosyncHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          OneObject place = place(input, attempt);
-          Optional<ArgoApplication> read =
-              place.findToChange(contract().name()).map(ArgoApplication::new);
-          ApprovedFacts.check(
-              contract().facts(attempt.call().input()), attempt.call(), facts(read));
-          String because = reasonToLeave(read, attempt);
-          if (read.isEmpty() || !because.isEmpty()) {
-            return new Outcome<>(new Output(false, because), false);
-          }
-          var _ = place.merge(read.get().object(), patch(), "");
-          return new Outcome<>(new Output(true, ""), true);
-        });
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          OneObject place = place(input, attempt);
-          Optional<ArgoApplication> read =
-              place.findToChange(contract().name()).map(ArgoApplication::new);
-          String because = reasonToLeave(read, attempt);
-          if (read.isEmpty() || !because.isEmpty()) {
-            String effect = "%s is left as it is: %s".formatted(input.application(), because);
-            return new Look(facts(read), List.of(effect), contract().dryRun());
-          }
-          List<String> effects =
-              List.of(
-                  "Argo CD brings %s back to what Git says, at once"
-                      .formatted(input.application()));
-          if (attempt.call().mode() == Mode.DIAGNOSE) {
-            return new Look(facts(read), effects, Fidelity.NONE);
-          }
-          var _ = place.rehearseMerge(read.get().object(), patch(), "");
-          return new Look(facts(read), effects, contract().dryRun());
-        });
-  }
-
-  private OneObject place(Input input, Attempt attempt) {
-    return ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    OneObject place =
+        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+    Optional<ArgoApplication> read =
+        place.findToChange(contract().name()).map(ArgoApplication::new);
+    String because = reasonToLeave(read, attempt);
+    if (read.isEmpty() || !because.isEmpty()) {
+      String effect = "%s is left as it is: %s".formatted(input.application(), because);
+      return Prepared.nothing(facts(read), List.of(effect), new Output(false, because), false);
+    }
+    String effect =
+        "Argo CD brings %s back to what Git says, at once".formatted(input.application());
+    return Prepared.change(
+            facts(read),
+            List.of(effect),
+            () -> {
+              var _ = place.merge(read.get().object(), patch(), "");
+              return new Output(true, "");
+            })
+        .rehearsedUnlessDiagnosing(
+            attempt.call(), () -> place.rehearseMerge(read.get().object(), patch(), ""));
   }
 
   /** Takes the field away: without it an automated sync is on. */

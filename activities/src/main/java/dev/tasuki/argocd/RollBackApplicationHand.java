@@ -1,16 +1,14 @@
 package dev.tasuki.argocd;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.argocd.RollBackApplication.Input;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -23,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Has Argo CD bring back what an Application had deployed before. */
-final class RollBackApplicationHand implements Hand<Input, OperationEnd> {
+final class RollBackApplicationHand implements ObjectHand<Input, OperationEnd> {
   private final KubernetesClients clients;
   private final InstantSource clock;
 
@@ -38,35 +36,11 @@ final class RollBackApplicationHand implements Hand<Input, OperationEnd> {
   }
 
   @Override
-  public Outcome<OperationEnd> act(Input input, Attempt attempt) {
-    OperationEnd end =
-        new ArgoOperations(clients, attempt, clock, input.namespace(), input.application())
-            .run(
-                contract().name(),
-                input.within(),
-                application -> {
-                  Map<String, Object> before = before(input, application, attempt);
-                  ApprovedFacts.check(
-                      contract().facts(attempt.call().input()),
-                      attempt.call(),
-                      facts(application, before));
-                  if (application.syncsByItself()) {
-                    throw new RunbookException(
-                        RunbookError.TARGET_INVALID,
-                        ("Application \"%s/%s\" syncs by itself and would bring the new release"
-                                + " back; pause that before with argocd.pause-autosync")
-                            .formatted(input.namespace(), input.application()));
-                  }
-                  return ArgoApplication.operation(
-                      attempt.call(), sync(input, application, before));
-                });
-    return new Outcome<>(end, end.changed());
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    ArgoApplication application =
-        new ArgoApplication(place(input, attempt).getToChange(contract().name()));
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+    ArgoOperations operations =
+        new ArgoOperations(
+            clients, attempt, clock, input.namespace(), input.application(), input.within());
+    ArgoApplication application = operations.read(contract().name());
     Map<String, Object> before = before(input, application, attempt);
     List<String> effects = new ArrayList<>();
     effects.add(
@@ -79,14 +53,12 @@ final class RollBackApplicationHand implements Hand<Input, OperationEnd> {
     if (application.syncsByItself()) {
       effects.add("refused as long as it syncs by itself");
     }
-    if (application.made(attempt.call()).isEmpty() && !application.ended()) {
-      effects.add("refused as long as another operation is under way: " + application.operation());
-    }
-    return new Look(facts(application, before), effects, contract().dryRun());
-  }
-
-  private OneObject place(Input input, Attempt attempt) {
-    return ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+    return operations.prepare(
+        application,
+        facts(application, before),
+        effects,
+        () -> ArgoApplication.operation(attempt.call(), sync(input, application, before)),
+        /* dryRun= */ false);
   }
 
   /**
@@ -150,6 +122,13 @@ final class RollBackApplicationHand implements Hand<Input, OperationEnd> {
 
   private static SortedMap<String, Object> sync(
       Input input, ArgoApplication application, Map<String, Object> before) {
+    if (application.syncsByItself()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          ("Application \"%s/%s\" syncs by itself and would bring the new release"
+                  + " back; pause that before with argocd.pause-autosync")
+              .formatted(input.namespace(), input.application()));
+    }
     SortedMap<String, Object> sync = new TreeMap<>();
     sync.put("prune", input.prune());
     // As Argo CD's own rollback: without hooks.

@@ -1,15 +1,13 @@
 package dev.tasuki.argocd;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication.Input;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
@@ -22,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Has Argo CD sync an Application. */
-final class SyncApplicationHand implements Hand<Input, OperationEnd> {
+final class SyncApplicationHand implements ObjectHand<Input, OperationEnd> {
   private static final int SHOWN = 10;
 
   private final KubernetesClients clients;
@@ -39,35 +37,11 @@ final class SyncApplicationHand implements Hand<Input, OperationEnd> {
   }
 
   @Override
-  public Outcome<OperationEnd> act(Input input, Attempt attempt) {
-    OperationEnd end =
-        new ArgoOperations(clients, attempt, clock, input.namespace(), input.application())
-            .run(
-                contract().name(),
-                input.within(),
-                application -> {
-                  ApprovedFacts.check(
-                      contract().facts(attempt.call().input()),
-                      attempt.call(),
-                      facts(input, application));
-                  SortedMap<String, Object> operation =
-                      ArgoApplication.operation(attempt.call(), sync(input, application));
-                  // As Argo CD's own API does for a sync, and not for a rollback.
-                  Tree.at(
-                          application.object().getAdditionalProperties(),
-                          "spec",
-                          "syncPolicy",
-                          "retry")
-                      .ifPresent(retry -> operation.put("retry", retry));
-                  return operation;
-                });
-    return input.dryRun() ? new Outcome<>(end.tried(), false) : new Outcome<>(end, end.changed());
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    ArgoApplication application =
-        new ArgoApplication(place(input, attempt).getToChange(contract().name()));
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+    ArgoOperations operations =
+        new ArgoOperations(
+            clients, attempt, clock, input.namespace(), input.application(), input.within());
+    ArgoApplication application = operations.read(contract().name());
     List<String> effects = new ArrayList<>();
     effects.add(
         "%s %s from %s%s"
@@ -88,14 +62,22 @@ final class SyncApplicationHand implements Hand<Input, OperationEnd> {
     if (input.force()) {
       effects.add("what cannot be changed in place is deleted and made anew");
     }
-    if (application.made(attempt.call()).isEmpty() && !application.ended()) {
-      effects.add("refused as long as another operation is under way: " + application.operation());
-    }
-    return new Look(facts(input, application), effects, contract().dryRun());
+    return operations.prepare(
+        application,
+        facts(input, application),
+        effects,
+        () -> operation(input, application, attempt),
+        input.dryRun());
   }
 
-  private OneObject place(Input input, Attempt attempt) {
-    return ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+  private static SortedMap<String, Object> operation(
+      Input input, ArgoApplication application, Attempt attempt) {
+    SortedMap<String, Object> operation =
+        ArgoApplication.operation(attempt.call(), sync(input, application));
+    // As Argo CD's own API does for a sync, and not for a rollback.
+    Tree.at(application.object().getAdditionalProperties(), "spec", "syncPolicy", "retry")
+        .ifPresent(retry -> operation.put("retry", retry));
+    return operation;
   }
 
   private static String to(Input input) {

@@ -1,15 +1,13 @@
 package dev.tasuki.certmanager;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.certmanager.RenewCertificate;
 import dev.tasuki.catalogue.certmanager.RenewCertificate.Input;
 import dev.tasuki.catalogue.certmanager.RenewCertificate.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.Metadata;
@@ -36,7 +34,7 @@ import java.util.stream.Collectors;
  * cert-manager acts on. Whoever repeats this knows by the note whether the condition is still to be
  * set: a revision that is higher has been issued since.
  */
-final class RenewCertificateHand implements Hand<Input, Output> {
+final class RenewCertificateHand implements ObjectHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String ISSUING = "Issuing";
 
@@ -54,15 +52,10 @@ final class RenewCertificateHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     Instant until = clock.instant().plus(input.within());
-    Asked asked = Conflicts.readAgain(attempt, () -> ask(input, attempt));
-    return new Outcome<>(issued(input, asked, until, attempt), asked.ours());
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    GenericKubernetesResource read = place(input, attempt).getToChange(contract().name());
+    OneObject place = place(input, attempt);
+    GenericKubernetesResource read = place.getToChange(contract().name());
     List<String> effects = new ArrayList<>();
     effects.add(
         isIssuing(read)
@@ -70,7 +63,11 @@ final class RenewCertificateHand implements Hand<Input, Output> {
             : "cert-manager issues %s anew into Secret %s/%s"
                 .formatted(issues(read), input.namespace(), secret(read)));
     effects.add("what mounts the Secret has it after some minutes, or when it restarts");
-    return new Look(facts(read), effects, contract().dryRun());
+    return Prepared.awaited(
+        facts(read),
+        effects,
+        () -> ask(place, read, attempt),
+        asked -> new Outcome<>(issued(input, asked, until, attempt), asked.ours()));
   }
 
   /**
@@ -82,10 +79,7 @@ final class RenewCertificateHand implements Hand<Input, Output> {
    */
   private record Asked(boolean ours, long revision, String failed, String version) {}
 
-  private Asked ask(Input input, Attempt attempt) {
-    OneObject place = place(input, attempt);
-    GenericKubernetesResource read = place.getToChange(contract().name());
-    ApprovedFacts.check(contract().facts(attempt.call().input()), attempt.call(), facts(read));
+  private Asked ask(OneObject place, GenericKubernetesResource read, Attempt attempt) {
     String version = read.getMetadata().getResourceVersion();
     String[] note = Metadata.annotation(read, RenewCertificate.ASKED_ANNOTATION).split(" ", 3);
     boolean noted =

@@ -2,8 +2,8 @@ package dev.tasuki.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.helm.HelmHistory;
 import dev.tasuki.catalogue.helm.HelmHistory.Input;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Has helm tell the history of a release. */
-final class HelmHistoryHand implements Hand<Input, Output> {
+final class HelmHistoryHand implements PreparingHand<Input, Output> {
   private static final int MOST = 20;
   private static final Set<String> WAS_DEPLOYED = Set.of("deployed", "superseded");
 
@@ -34,36 +34,28 @@ final class HelmHistoryHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    RunJob.Output ended = tool.run(place(input), args(input), attempt);
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return tool.prepare(
+        new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
+        args(input),
+        "helm reads the history of %s in %s".formatted(input.release(), input.releaseNamespace()),
+        attempt,
+        HelmHistoryHand::output);
+  }
+
+  private static Output output(RunJob.Output ended) {
     String text = ended.log().text();
     Optional<JsonNode> answer =
         ended.succeeded()
             ? ToolJob.json(text).stream().findFirst().filter(JsonNode::isArray)
             : Optional.empty();
     List<Revision> revisions = answer.map(HelmHistoryHand::revisions).orElseGet(List::of);
-    return new Outcome<>(
-        new Output(
-            answer.isPresent(),
-            revisions,
-            previousGood(revisions),
-            answer.isPresent() ? "" : text,
-            ended.job()),
-        true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return tool.look(
-        place(input),
-        args(input),
-        "helm reads the history of %s in %s".formatted(input.release(), input.releaseNamespace()),
-        attempt);
-  }
-
-  private static ToolJob.Place place(Input input) {
-    return new ToolJob.Place(
-        input.image(), input.namespace(), input.serviceAccount(), input.within());
+    return new Output(
+        answer.isPresent(),
+        revisions,
+        previousGood(revisions),
+        answer.isPresent() ? "" : text,
+        ended.job());
   }
 
   private static List<String> args(Input input) {

@@ -1,19 +1,18 @@
 package dev.tasuki.helm;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.helm.HelmRollback;
 import dev.tasuki.catalogue.helm.HelmRollback.Input;
 import dev.tasuki.catalogue.helm.HelmRollback.Output;
-import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.kubernetes.container.ToolJob;
 import java.time.Duration;
 import java.util.List;
 
 /** Has helm roll a release back. */
-final class HelmRollbackHand implements Hand<Input, Output> {
+final class HelmRollbackHand implements PreparingHand<Input, Output> {
   /** By which helm gives up before Kubernetes ends it: then it says why. */
   private static final Duration EARLIER = Duration.ofSeconds(15);
 
@@ -29,25 +28,14 @@ final class HelmRollbackHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    RunJob.Output ended = tool.run(place(input), args(input), attempt);
-    return new Outcome<>(
-        new Output(ended.succeeded(), ended.reason(), ended.log().text(), ended.job()), true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return tool.look(
-        place(input),
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return tool.prepare(
+        new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
         args(input),
         "helm rolls %s in %s back to revision %d, and waits until it is there"
             .formatted(input.release(), input.releaseNamespace(), input.revision()),
-        attempt);
-  }
-
-  private static ToolJob.Place place(Input input) {
-    return new ToolJob.Place(
-        input.image(), input.namespace(), input.serviceAccount(), input.within());
+        attempt,
+        ended -> new Output(ended.succeeded(), ended.reason(), ended.log().text(), ended.job()));
   }
 
   private static List<String> args(Input input) {

@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.AccessReview;
 import dev.tasuki.catalogue.kubernetes.AccessReview.Input;
@@ -18,12 +17,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Asks the API server what the worker's identities may do. */
-final class AccessReviewHand implements Hand<Input, Output> {
+final class AccessReviewHand implements ReadingHand<Input, Output> {
   private static final Pattern ASK =
       Pattern.compile(
           "(?<verb>[a-z*]{1,63}) (?<resource>[a-z0-9*-]{1,63})(\\.(?<group>[a-z0-9.-]{1,253}))?"
@@ -42,7 +40,7 @@ final class AccessReviewHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     List<String> denied = new ArrayList<>();
     List<String> unasked = new ArrayList<>();
     for (String ask : input.asks()) {
@@ -55,12 +53,7 @@ final class AccessReviewHand implements Hand<Input, Output> {
         denied.add(ask);
       }
     }
-    return new Outcome<>(new Output(denied.isEmpty(), denied, unasked), false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(denied.isEmpty(), denied, unasked);
   }
 
   private static Matcher parsed(String ask) {

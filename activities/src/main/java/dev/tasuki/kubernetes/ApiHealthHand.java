@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.ApiHealth;
 import dev.tasuki.catalogue.kubernetes.ApiHealth.Input;
@@ -28,7 +27,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Asks an API server how it is; that it does not answer is an answer. */
-final class ApiHealthHand implements Hand<Input, Output> {
+final class ApiHealthHand implements ReadingHand<Input, Output> {
   private static final int CHECKS = 50;
   private static final Pattern FAILED = Pattern.compile("(?m)^\\[-]([^\\s]{1,200})");
   private static final Pattern MINOR = Pattern.compile("v[0-9]{1,4}\\.([0-9]{1,6}).*");
@@ -50,13 +49,13 @@ final class ApiHealthHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     long began = nanos.getAsLong();
     Optional<Answer> answer = ask(client, path(input) + "?verbose");
     if (answer.isEmpty()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - began);
-      return new Outcome<>(new Output(false, false, List.of(), "", 0, millis), false);
+      return new Output(false, false, List.of(), "", 0, millis);
     }
     Answer said = answer.get();
     if (said.code() == HttpURLConnection.HTTP_UNAUTHORIZED
@@ -72,14 +71,8 @@ final class ApiHealthHand implements Hand<Input, Output> {
             .filter(one -> one.code() == HttpURLConnection.HTTP_OK)
             .map(one -> Tree.text(Json.read(one.body(), TreeMap.class), "gitVersion"))
             .orElse("");
-    return new Outcome<>(
-        new Output(ok, true, failed(said), Heads.text(version, 64), minor(version), said.millis()),
-        false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(
+        ok, true, failed(said), Heads.text(version, 64), minor(version), said.millis());
   }
 
   private static String path(Input input) {

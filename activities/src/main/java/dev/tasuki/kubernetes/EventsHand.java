@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Events;
 import dev.tasuki.catalogue.kubernetes.Events.Input;
@@ -29,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads events. */
-final class EventsHand implements Hand<Input, Output> {
+final class EventsHand implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
   private static final int WORD = 128;
 
@@ -47,7 +46,7 @@ final class EventsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     Listable<EventList> events =
         input.namespace().isEmpty()
@@ -62,12 +61,7 @@ final class EventsHand implements Hand<Input, Output> {
             .stream()
             .sorted(Comparator.comparing(Report::lastSeen).reversed())
             .toList();
-    return new Outcome<>(new Output(Shown.some(reports), reports.size()), false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(Shown.some(reports), reports.size());
   }
 
   private static String fields(Input input) {

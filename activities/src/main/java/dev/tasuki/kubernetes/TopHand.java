@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Top;
 import dev.tasuki.catalogue.kubernetes.Top.Input;
@@ -30,12 +29,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Asks the metrics API who uses how much. */
-final class TopHand implements Hand<Input, Output> {
+final class TopHand implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
 
   private final KubernetesClients clients;
@@ -50,7 +48,7 @@ final class TopHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     List<Use> uses =
         switch (input.of()) {
@@ -65,20 +63,12 @@ final class TopHand implements Hand<Input, Output> {
         input.byMemory()
             ? Comparator.comparingLong(Use::memory)
             : Comparator.comparingDouble(Use::cpu);
-    return new Outcome<>(
-        new Output(
-            Shown.some(
-                uses.stream()
-                    .sorted(
-                        hunger.reversed().thenComparing(Use::namespace).thenComparing(Use::name))
-                    .toList()),
-            uses.size()),
-        false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(
+        Shown.some(
+            uses.stream()
+                .sorted(hunger.reversed().thenComparing(Use::namespace).thenComparing(Use::name))
+                .toList()),
+        uses.size());
   }
 
   private static List<Use> nodes(KubernetesClient client, Input input, Attempt attempt) {

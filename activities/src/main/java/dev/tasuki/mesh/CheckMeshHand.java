@@ -2,8 +2,8 @@ package dev.tasuki.mesh;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.catalogue.mesh.CheckMesh;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Has a mesh's own tool look for what is wrong. */
-final class CheckMeshHand implements Hand<Input, Output> {
+final class CheckMeshHand implements PreparingHand<Input, Output> {
   private static final List<String> LEVELS = List.of("error", "warning", "info");
   private static final int WORD = 128;
 
@@ -38,36 +38,28 @@ final class CheckMeshHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    // A tool that finds errors ends with another code than 0.
-    RunJob.Output ended = tool.run(place(input), args(input), attempt);
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return tool.prepare(
+        new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
+        args(input),
+        "%s looks at namespace %s".formatted(input.mesh(), input.meshed()),
+        attempt,
+        ended -> output(input, ended));
+  }
+
+  /** A tool that finds errors ends with another code than 0. */
+  private static Output output(Input input, RunJob.Output ended) {
     String text = ended.log().text();
     Optional<List<Finding>> found = findings(input.mesh(), ToolJob.json(text));
     List<Finding> findings = found.orElseGet(List::of);
     boolean errors = findings.stream().anyMatch(one -> one.level().equals("error"));
-    return new Outcome<>(
-        new Output(
-            // A tool that gave up half-way has written what it found until then.
-            found.isPresent() && !errors && ended.exitCode() == 0,
-            found.isPresent(),
-            Shown.some(findings),
-            found.isPresent() ? "" : text,
-            ended.job()),
-        true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return tool.look(
-        place(input),
-        args(input),
-        "%s looks at namespace %s".formatted(input.mesh(), input.meshed()),
-        attempt);
-  }
-
-  private static ToolJob.Place place(Input input) {
-    return new ToolJob.Place(
-        input.image(), input.namespace(), input.serviceAccount(), input.within());
+    return new Output(
+        // A tool that gave up half-way has written what it found until then.
+        found.isPresent() && !errors && ended.exitCode() == 0,
+        found.isPresent(),
+        Shown.some(findings),
+        found.isPresent() ? "" : text,
+        ended.job());
   }
 
   private static List<String> args(Input input) {

@@ -1,33 +1,29 @@
 package dev.tasuki.people;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.catalogue.people.DoTask.Input;
 import dev.tasuki.catalogue.people.DoTask.Output;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Says what a task would ask; the run itself asks it. */
-public final class TaskHand implements Hand<Input, Output> {
+public final class TaskHand implements PreparingHand<Input, Output> {
   @Override
   public ActionContract<Input, Output> contract() {
     return DoTask.CONTRACT;
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    throw new IllegalStateException("a run asks people itself to do their tasks");
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(
-        new TreeMap<>(),
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return Prepared.change(
+        Map.of(),
         List.of("asks " + String.join(" or ", input.who()) + " to do it by hand"),
-        Fidelity.NONE);
+        () -> {
+          throw new IllegalStateException("a run asks people itself to do their tasks");
+        });
   }
 }

@@ -1,15 +1,13 @@
 package dev.tasuki.slack;
 
 import com.slack.api.model.Message;
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.json.Json;
@@ -24,7 +22,7 @@ import java.util.function.Predicate;
 /**
  * Posts one message. Its metadata carries the step's token, by which a lost attempt is found again.
  */
-public final class PostMessage implements Hand<Input, Output> {
+public final class PostMessage implements PreparingHand<Input, Output> {
   /** Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
@@ -47,19 +45,16 @@ public final class PostMessage implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     SlackApi.Place place = place(input);
-    ApprovedFacts.check(contract().facts(attempt.call().input()), attempt.call(), facts(place));
-    attempt.fence();
-    String ts = slack.post(place, SlackMessage.ofText(input.text()), mark(attempt.call()));
-    return new Outcome<>(new Output(place.channel(), ts), true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    SlackApi.Place place = place(input);
-    return new Look(
-        facts(place), List.of("posts a message to channel " + place.channel()), Fidelity.NONE);
+    return Prepared.change(
+        facts(place),
+        List.of("posts a message to channel " + place.channel()),
+        () -> {
+          attempt.fence();
+          String ts = slack.post(place, SlackMessage.ofText(input.text()), mark(attempt.call()));
+          return new Output(place.channel(), ts);
+        });
   }
 
   @Override

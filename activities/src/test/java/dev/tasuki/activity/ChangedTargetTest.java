@@ -202,10 +202,9 @@ class ChangedTargetTest {
     }
   }
 
-  /** Between the activity's check and the change the target may change as well. */
   @ParameterizedTest
   @MethodSource("voided")
-  void theHandComparesOnceMoreOnWhatItIsAboutToChange(ChangedTarget row) throws IOException {
+  void theHandItselfComparesOnWhatItIsAboutToChange(ChangedTarget row) throws IOException {
     try (Scene scene = row.opening().open()) {
       ActionCall call = approvedBeforeTheChange(row, scene);
 

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -24,6 +27,7 @@ final class PreparingHandTest {
   /** Changes one number from what it is to 5; the number is its only fact. */
   private final class Scripted implements PreparingHand<Input, Output> {
     private int number = 1;
+    private Optional<Prepared<Output>> instead = Optional.empty();
     private Runnable beforeSending = () -> {};
 
     @Override
@@ -33,6 +37,9 @@ final class PreparingHandTest {
 
     @Override
     public Prepared<Output> prepare(Input input, Attempt attempt) {
+      if (instead.isPresent()) {
+        return instead.get();
+      }
       int read = number;
       if (read == 5) {
         return Prepared.nothing(
@@ -119,5 +126,50 @@ final class PreparingHandTest {
     ActionCall call = Calls.approved(Calls.of("node", "n1"), fact(1));
     assertThatThrownBy(() -> act(call)).hasMessageContaining("number 1", "number 3");
     assertThat(log).containsExactly("read again");
+  }
+
+  private Hand.Outcome<Output> meetAConflict() {
+    log.add("conflict");
+    throw new IllegalStateException("changed meanwhile");
+  }
+
+  @Test
+  void aConflictWhileWaitingForTheEndSendsNothingAgain() {
+    hand.instead =
+        Optional.of(
+            Prepared.awaited(fact(1), List.of(), () -> log.add("sent"), _ -> meetAConflict()));
+
+    assertThatThrownBy(() -> act(Calls.of("node", "n1"))).hasMessage("changed meanwhile");
+    assertThat(log).containsExactly("sent", "conflict");
+  }
+
+  @Test
+  void aChangeInStepsBeginsOnceAndReadsNothingForItsEffects() {
+    Supplier<List<String>> effects =
+        () -> {
+          log.add("read for people");
+          return List.of();
+        };
+    hand.instead = Optional.of(Prepared.inSteps(fact(1), effects, this::meetAConflict));
+
+    assertThatThrownBy(() -> act(Calls.of("node", "n1"))).hasMessage("changed meanwhile");
+    assertThat(log).containsExactly("conflict");
+  }
+
+  @Test
+  void aLookThatMayNotRehearseProvesNothing() {
+    Prepared<String> change = Prepared.change(fact(1), List.of(), () -> "sent");
+    ActionCall call = Calls.of("node", "n1");
+
+    Look diagnosed =
+        change
+            .rehearsedUnlessDiagnosing(Calls.diagnosing(call), () -> log.add("diagnosing"))
+            .look(Fidelity.FULL);
+    Look rehearsed =
+        change.rehearsedUnlessDiagnosing(call, () -> log.add("executing")).look(Fidelity.FULL);
+
+    assertThat(diagnosed.fidelity()).isEqualTo(Fidelity.NONE);
+    assertThat(rehearsed.fidelity()).isEqualTo(Fidelity.FULL);
+    assertThat(log).containsExactly("executing");
   }
 }

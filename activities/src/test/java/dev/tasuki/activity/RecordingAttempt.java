@@ -79,9 +79,9 @@ public final class RecordingAttempt implements Attempt, InstantSource {
     return fences;
   }
 
-  /** What the last heartbeat would say. */
+  @Override
   public SortedMap<String, Object> lastProgress() {
-    return progress.getLast();
+    return progress.isEmpty() ? call.hint().orElseGet(TreeMap::new) : progress.getLast();
   }
 
   public List<String> lines() {

@@ -6,18 +6,16 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
+import dev.tasuki.kubernetes.object.Resumed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Cordons nothing and records the calls. */
-final class RecordingHand implements Hand<Input, Output> {
+final class RecordingHand implements PreparingHand<Input, Output> {
   int acted;
   int requests = 1;
   final List<String> sent = new ArrayList<>();
@@ -31,7 +29,15 @@ final class RecordingHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return Prepared.change(
+            Map.of(CordonNode.NODE_UID, uid),
+            List.of("looks at " + input.node()),
+            () -> send(input, attempt))
+        .afterLoss(Resumed.approved(attempt.call()));
+  }
+
+  private Output send(Input input, Attempt attempt) {
     attempt.progress(Map.of("node", input.node()));
     for (int i = 0; i < requests; i++) {
       attempt.fence();
@@ -42,14 +48,7 @@ final class RecordingHand implements Hand<Input, Output> {
     if (failing) {
       throw failure;
     }
-    return new Outcome<>(new Output(true, "u", input.node()), true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(CordonNode.NODE_UID, uid);
-    return new Look(facts, List.of("looks at " + input.node()), Fidelity.NONE);
+    return new Output(true, "u", input.node());
   }
 
   @Override

@@ -156,4 +156,11 @@ final class Containers {
               : KubernetesFailures.text(e));
     }
   }
+
+  /** A line for people. */
+  static String arguments(List<String> args) {
+    return args.isEmpty()
+        ? "without arguments"
+        : Heads.text("with the arguments " + args, Heads.TEXT);
+  }
 }

@@ -1,9 +1,7 @@
 package dev.tasuki.kubernetes.container;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DebugPod;
 import dev.tasuki.catalogue.kubernetes.DebugPod.Input;
@@ -12,10 +10,9 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
-import dev.tasuki.kubernetes.view.Heads;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
@@ -26,11 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Puts a container for debugging into a pod that runs. */
-final class DebugHand implements Hand<Input, Output> {
+final class DebugHand implements ObjectHand<Input, Output> {
   private final KubernetesClients clients;
   private final PodWorks works;
 
@@ -45,52 +40,41 @@ final class DebugHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     PodWork.Image image = image(input);
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          RunningContainer target = target(input, attempt);
-          ApprovedFacts.check(
-              contract().facts(attempt.call().input()), attempt.call(), facts(target, image));
-          EphemeralContainer wanted = wanted(input, image, target, attempt);
-          boolean there = there(target.pod(), wanted);
-          if (!there) {
-            var _ =
-                pod(input, attempt)
-                    .merge(target.pod(), patch(target.pod(), wanted), "ephemeralcontainers");
-          }
-          // One that is there is this step's: its name is.
-          return new Outcome<>(new Output(!there, wanted.getName(), target.uid()), true);
-        });
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    PodWork.Image image = image(input);
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          RunningContainer target = target(input, attempt);
-          EphemeralContainer wanted = wanted(input, image, target, attempt);
-          if (!there(target.pod(), wanted)) {
-            var _ =
-                pod(input, attempt)
-                    .rehearseMerge(
-                        target.pod(), patch(target.pod(), wanted), "ephemeralcontainers");
-          }
-          return new Look(
-              facts(target, image),
-              List.of(
-                  "adds a container of %s to pod %s/%s, beside %s"
-                      .formatted(
-                          image.reference(), input.namespace(), input.pod(), target.container()),
-                  input.args().isEmpty()
-                      ? "without arguments"
-                      : Heads.text("with the arguments " + input.args(), Heads.TEXT),
-                  "it stays in the pod until the pod is gone"),
-              contract().dryRun());
-        });
+    RunningContainer target =
+        RunningContainer.find(
+            clients,
+            attempt.call(),
+            contract().name(),
+            input.namespace(),
+            input.pod(),
+            input.container());
+    EphemeralContainer wanted = wanted(input, image, target, attempt);
+    Map<String, Object> facts =
+        Map.of(DebugPod.UID, target.uid(), DebugPod.IMAGE, image.reference());
+    List<String> effects =
+        List.of(
+            "adds a container of %s to pod %s/%s, beside %s"
+                .formatted(image.reference(), input.namespace(), input.pod(), target.container()),
+            Containers.arguments(input.args()),
+            "it stays in the pod until the pod is gone");
+    if (there(target.pod(), wanted)) {
+      // One that is there is this step's: its name is.
+      return Prepared.nothing(
+          facts, effects, new Output(false, wanted.getName(), target.uid()), true);
+    }
+    OneObject pod =
+        new OneObject(clients, attempt, ObjectPlace.of(Kind.POD, input.namespace(), input.pod()));
+    Map<String, Object> patch = patch(target.pod(), wanted);
+    return Prepared.change(
+            facts,
+            effects,
+            () -> {
+              var _ = pod.merge(target.pod(), patch, "ephemeralcontainers");
+              return new Output(true, wanted.getName(), target.uid());
+            })
+        .rehearsedBy(() -> pod.rehearseMerge(target.pod(), patch, "ephemeralcontainers"));
   }
 
   private PodWork.Image image(Input input) {
@@ -101,28 +85,6 @@ final class DebugHand implements Hand<Input, Output> {
               .formatted(input.image()));
     }
     return image;
-  }
-
-  private RunningContainer target(Input input, Attempt attempt) {
-    return RunningContainer.find(
-        clients,
-        attempt.call(),
-        contract().name(),
-        input.namespace(),
-        input.pod(),
-        input.container());
-  }
-
-  private OneObject pod(Input input, Attempt attempt) {
-    return new OneObject(
-        clients, attempt, ObjectPlace.of(Kind.POD, input.namespace(), input.pod()));
-  }
-
-  private static SortedMap<String, Object> facts(RunningContainer target, PodWork.Image image) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(DebugPod.UID, target.uid());
-    facts.put(DebugPod.IMAGE, image.reference());
-    return facts;
   }
 
   private static EphemeralContainer wanted(

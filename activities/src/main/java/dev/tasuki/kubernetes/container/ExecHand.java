@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.container;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Exec;
 import dev.tasuki.catalogue.kubernetes.Exec.Input;
@@ -24,15 +23,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs an allowed command in a container. */
-final class ExecHand implements Hand<Input, Output> {
+final class ExecHand implements PreparingHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
   private static final int GOING_AWAY = 1001;
 
@@ -52,31 +49,18 @@ final class ExecHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     List<String> argv = argv(input);
-    RunningContainer container = container(input, attempt);
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(container, argv));
-    attempt.progress(Map.of("line", Shown.text("runs " + argv + " in " + input.pod())));
-    ExecSocket.Ended ended = run(input, container, argv, attempt);
-    refuseAnother(input, container, attempt);
-    return new Outcome<>(
-        new Output(
-            ended.exitCode() == 0,
-            ended.exitCode(),
-            Heads.text(ended.reason(), Heads.TEXT),
-            kept(ended.output()),
-            kept(ended.errors()),
-            container.uid()),
-        true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    List<String> argv = argv(input);
-    RunningContainer container = container(input, attempt);
-    return new Look(
-        facts(container, argv),
+    RunningContainer container =
+        RunningContainer.find(
+            clients,
+            attempt.call(),
+            contract().name(),
+            input.namespace(),
+            input.pod(),
+            input.container());
+    return Prepared.change(
+        Map.of(Exec.UID, container.uid(), Exec.ARGV, argv),
         List.of(
             Heads.text("runs " + argv, Heads.TEXT),
             "in container %s of pod %s/%s, for at most %d s"
@@ -86,7 +70,20 @@ final class ExecHand implements Hand<Input, Output> {
                     input.pod(),
                     input.within().toSeconds()),
             "what it does cannot be tried beforehand"),
-        contract().dryRun());
+        () -> send(input, container, argv, attempt));
+  }
+
+  private Output send(Input input, RunningContainer container, List<String> argv, Attempt attempt) {
+    attempt.progress(Map.of("line", Shown.text("runs " + argv + " in " + input.pod())));
+    ExecSocket.Ended ended = run(input, container, argv, attempt);
+    refuseAnother(input, container, attempt);
+    return new Output(
+        ended.exitCode() == 0,
+        ended.exitCode(),
+        Heads.text(ended.reason(), Heads.TEXT),
+        kept(ended.output()),
+        kept(ended.errors()),
+        container.uid());
   }
 
   private List<String> argv(Input input) {
@@ -97,23 +94,6 @@ final class ExecHand implements Hand<Input, Output> {
               .formatted(input.command()));
     }
     return command.with(input.args());
-  }
-
-  private RunningContainer container(Input input, Attempt attempt) {
-    return RunningContainer.find(
-        clients,
-        attempt.call(),
-        contract().name(),
-        input.namespace(),
-        input.pod(),
-        input.container());
-  }
-
-  private static SortedMap<String, Object> facts(RunningContainer container, List<String> argv) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(Exec.UID, container.uid());
-    facts.put(Exec.ARGV, argv);
-    return facts;
   }
 
   private ExecSocket.Ended run(

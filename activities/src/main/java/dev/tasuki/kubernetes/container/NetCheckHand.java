@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.container;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.NetCheck.Input;
@@ -12,8 +11,6 @@ import dev.tasuki.catalogue.kubernetes.NetCheck.Reached;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.object.Untouchable;
 import dev.tasuki.kubernetes.view.Heads;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -26,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sees from within a namespace what can be reached. */
-final class NetCheckHand implements Hand<Input, Output> {
+final class NetCheckHand implements PreparingHand<Input, Output> {
   private static final int LOG_BYTES = 4 * 1024;
   private static final int SHOWN_TARGETS = 18;
   private static final long CPU_MILLIS = 10;
@@ -48,32 +45,9 @@ final class NetCheckHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    List<NetTarget> targets = targets(input);
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    List<NetTarget> targets = input.targets().stream().map(NetTarget::of).toList();
     PodWork.Image image = works.image(input.image(), input.namespace());
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(input, image));
-    StepJob job = job(input, image, targets, attempt);
-    StepJob.Begun begun = job.begin();
-    StepJob.Ended ended = job.end(begun.job(), input.within());
-    List<Reached> results = new ArrayList<>();
-    for (int i = 0; i < targets.size(); i++) {
-      results.add(reached(targets.get(i), container(i), ended, attempt));
-    }
-    return new Outcome<>(
-        new Output(
-            begun.now(),
-            results.stream().allMatch(Reached::ok),
-            results,
-            ended.job().getMetadata().getName()),
-        true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    List<NetTarget> targets = targets(input);
-    PodWork.Image image = works.image(input.image(), input.namespace());
-    job(input, image, targets, attempt).rehearse();
     List<String> effects = new ArrayList<>();
     effects.add(
         "runs a Job of %s in %s, which asks %d target(s) and then ends"
@@ -81,11 +55,24 @@ final class NetCheckHand implements Hand<Input, Output> {
     targets.stream()
         .limit(SHOWN_TARGETS)
         .forEach(target -> effects.add(String.join(" ", target.argv())));
-    return new Look(facts(input, image), effects, contract().dryRun());
+    return job(input, image, targets, attempt)
+        .prepare(
+            contract().name(),
+            facts(input, image),
+            effects,
+            ended -> output(targets, ended, attempt));
   }
 
-  private static List<NetTarget> targets(Input input) {
-    return input.targets().stream().map(NetTarget::of).toList();
+  private Output output(List<NetTarget> targets, StepJob.Ended ended, Attempt attempt) {
+    List<Reached> results = new ArrayList<>();
+    for (int i = 0; i < targets.size(); i++) {
+      results.add(reached(targets.get(i), container(i), ended, attempt));
+    }
+    return new Output(
+        ended.madeNow(),
+        results.stream().allMatch(Reached::ok),
+        results,
+        ended.job().getMetadata().getName());
   }
 
   private static SortedMap<String, Object> facts(Input input, PodWork.Image image) {
@@ -113,12 +100,6 @@ final class NetCheckHand implements Hand<Input, Output> {
               .withResources(Containers.resources(CPU_MILLIS, MEMORY_MIB))
               .build());
     }
-    Untouchable.check(
-        clients,
-        attempt.call(),
-        contract().name(),
-        new ObjectPlace("batch/v1", "Job", input.namespace(), ""),
-        Optional.empty());
     return new StepJob(
         clients,
         attempt,

@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes.container;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.PodLogs;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Input;
@@ -21,11 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads what containers have written. */
-final class PodLogsHand implements Hand<Input, Output> {
+final class PodLogsHand implements ReadingHand<Input, Output> {
   private static final int PODS = 500;
   private static final int MOST = 50;
   private static final int ANSWER_BYTES = 48 * 1024;
@@ -47,7 +45,7 @@ final class PodLogsHand implements Hand<Input, Output> {
   private record Log(Pod pod, String container) {}
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     List<Log> all = logs(client, input);
     List<Log> read = all.stream().limit(MOST).toList();
@@ -71,12 +69,7 @@ final class PodLogsHand implements Hand<Input, Output> {
               written.stored(),
               written.missing()));
     }
-    return new Outcome<>(new Output(lines, cut), false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(lines, cut);
   }
 
   private List<Log> logs(KubernetesClient client, Input input) {

@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.container;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.catalogue.kubernetes.RunJob.Input;
@@ -11,20 +10,19 @@ import dev.tasuki.catalogue.kubernetes.RunJob.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.object.Untouchable;
-import dev.tasuki.kubernetes.view.Heads;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Runs an allowed image once as a Job. */
-final class RunJobHand implements Hand<Input, Output> {
+final class RunJobHand implements PreparingHand<Input, Output> {
   private static final String MAIN = "main";
 
   private final KubernetesClients clients;
@@ -43,13 +41,37 @@ final class RunJobHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return prepare(input, attempt, List.of(), Function.identity());
+  }
+
+  /**
+   * The same for a hand whose tool runs in the Job.
+   *
+   * @param purpose lines for people, before those of the Job
+   */
+  <O> Prepared<O> prepare(
+      Input input, Attempt attempt, List<String> purpose, Function<Output, O> reading) {
     PodWork.Image image = image(input);
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(input, image));
-    StepJob job = job(input, image, attempt);
-    StepJob.Begun begun = job.begin();
-    StepJob.Ended ended = job.end(begun.job(), input.within());
+    List<String> effects = new ArrayList<>(purpose);
+    effects.add(
+        "runs %s once in %s, for at most %d s"
+            .formatted(image.reference(), input.namespace(), input.within().toSeconds()));
+    effects.add(Containers.arguments(input.args()));
+    effects.add(
+        input.serviceAccount().isEmpty()
+            ? "without a token for the API server"
+            : "as the service account " + input.serviceAccount() + ", with its token");
+    StepJob job =
+        new StepJob(clients, attempt, clock, input.namespace(), input.within(), pod(input, image));
+    return job.prepare(
+        contract().name(),
+        facts(input, image),
+        effects,
+        ended -> reading.apply(output(ended, attempt)));
+  }
+
+  private Output output(StepJob.Ended ended, Attempt attempt) {
     Optional<Pod> pod = ended.pod();
     Written log =
         pod.map(
@@ -57,35 +79,15 @@ final class RunJobHand implements Hand<Input, Output> {
                     Containers.log(
                         clients.reading(attempt.call()), works, of, MAIN, PodWorks.MOST_BYTES))
             .orElseGet(() -> PodWorks.missing("it had no pod, or its pod is gone"));
-    return new Outcome<>(
-        new Output(
-            begun.now(),
-            ended.succeeded(),
-            pod.map(of -> Containers.exitCode(of, MAIN)).orElse(-1L),
-            ended.reason(),
-            log,
-            ended.job().getMetadata().getName(),
-            pod.map(of -> of.getMetadata().getName()).orElse(""),
-            ended.job().getMetadata().getUid()),
-        true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    PodWork.Image image = image(input);
-    job(input, image, attempt).rehearse();
-    return new Look(
-        facts(input, image),
-        List.of(
-            "runs %s once in %s, for at most %d s"
-                .formatted(image.reference(), input.namespace(), input.within().toSeconds()),
-            input.args().isEmpty()
-                ? "without arguments"
-                : Heads.text("with the arguments " + input.args(), Heads.TEXT),
-            input.serviceAccount().isEmpty()
-                ? "without a token for the API server"
-                : "as the service account " + input.serviceAccount() + ", with its token"),
-        contract().dryRun());
+    return new Output(
+        ended.madeNow(),
+        ended.succeeded(),
+        pod.map(of -> Containers.exitCode(of, MAIN)).orElse(-1L),
+        ended.reason(),
+        log,
+        ended.job().getMetadata().getName(),
+        pod.map(of -> of.getMetadata().getName()).orElse(""),
+        ended.job().getMetadata().getUid());
   }
 
   private PodWork.Image image(Input input) {
@@ -107,17 +109,6 @@ final class RunJobHand implements Hand<Input, Output> {
     facts.put(RunJob.ARGS, input.args());
     facts.put(RunJob.ACCOUNT, input.serviceAccount());
     return facts;
-  }
-
-  private StepJob job(Input input, PodWork.Image image, Attempt attempt) {
-    Untouchable.check(
-        clients,
-        attempt.call(),
-        contract().name(),
-        new ObjectPlace("batch/v1", "Job", input.namespace(), ""),
-        Optional.empty());
-    return new StepJob(
-        clients, attempt, clock, input.namespace(), input.within(), pod(input, image));
   }
 
   private static PodSpec pod(Input input, PodWork.Image image) {

@@ -1,8 +1,11 @@
 package dev.tasuki.kubernetes.container;
 
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.object.ObjectPlace;
+import dev.tasuki.kubernetes.object.Untouchable;
 import dev.tasuki.kubernetes.view.Heads;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Shown;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The one Job of a step: named by it, made once, found again by whoever repeats it. */
 final class StepJob {
@@ -44,6 +48,7 @@ final class StepJob {
   private final KubernetesClients clients;
   private final Attempt attempt;
   private final InstantSource clock;
+  private final Duration within;
   private final Job job;
 
   /**
@@ -61,6 +66,7 @@ final class StepJob {
     this.clients = clients;
     this.attempt = attempt;
     this.clock = clock;
+    this.within = within;
     String token = attempt.call().token();
     Map<String, String> labels = Map.of("app.kubernetes.io/managed-by", "tasuki");
     Job bare =
@@ -99,26 +105,27 @@ final class StepJob {
     return "Job \"%s/%s\"".formatted(job.getMetadata().getNamespace(), job.getMetadata().getName());
   }
 
-  /** What the API server would make of it; nothing is made. */
-  void rehearse() {
-    if (find().isEmpty()) {
-      var _ = at().dryRun(true).create();
-    }
-  }
-
-  /** How it came to be. */
-  record Begun(Job job, boolean now) {}
-
   /**
-   * Makes it, unless a lost attempt has.
+   * Prepares to make it, unless a lost attempt has, and to wait for its end.
    *
-   * @throws RunbookException {@code TARGET_CONFLICT} when there is another of its name
+   * @param action that asks
    */
-  Begun begin() {
+  <O> Prepared<O> prepare(
+      String action, Map<String, Object> facts, List<String> effects, Function<Ended, O> output) {
+    ObjectPlace place = new ObjectPlace("batch/v1", "Job", job.getMetadata().getNamespace(), "");
+    Untouchable.check(clients, attempt.call(), action, place, Optional.empty());
     Optional<Job> there = find();
     if (there.isPresent()) {
-      return new Begun(there.get(), false);
+      return Prepared.change(
+          facts, effects, () -> output.apply(end(new Begun(there.get(), false))));
     }
+    return Prepared.change(facts, effects, () -> output.apply(end(begin())))
+        .rehearsedBy(() -> at().dryRun(true).create());
+  }
+
+  private record Begun(Job job, boolean now) {}
+
+  private Begun begin() {
     attempt.progress(Map.of("line", "makes " + shown()));
     attempt.fence();
     try {
@@ -187,19 +194,20 @@ final class StepJob {
   }
 
   /** How it ended; {@code reason} is empty if it succeeded. */
-  record Ended(Job job, boolean succeeded, String reason, Optional<Pod> pod) {}
+  record Ended(Job job, boolean madeNow, boolean succeeded, String reason, Optional<Pod> pod) {}
 
   /**
    * Waits for its end.
    *
    * @throws RunbookException {@code OUTCOME_UNKNOWN} when that cannot be seen
    */
-  Ended end(Job begun, Duration within) {
+  private Ended end(Begun begun) {
     Instant until = clock.instant().plus(within).plus(BEYOND);
     while (true) {
       Job now =
           read()
-              .filter(found -> found.getMetadata().getUid().equals(begun.getMetadata().getUid()))
+              .filter(
+                  found -> found.getMetadata().getUid().equals(begun.job().getMetadata().getUid()))
               .orElseThrow(
                   () ->
                       unknown(
@@ -210,7 +218,11 @@ final class StepJob {
       if (ended.isPresent()) {
         boolean succeeded = ended.get().getType().equals("Complete");
         return new Ended(
-            now, succeeded, succeeded ? "" : reason(ended.get()), pods.stream().findFirst());
+            now,
+            begun.now(),
+            succeeded,
+            succeeded ? "" : reason(ended.get()),
+            pods.stream().findFirst());
       }
       attempt.progress(
           Map.of(

@@ -3,7 +3,7 @@ package dev.tasuki.kubernetes.container;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** One Job of a tool with arguments that a hand has chosen, on the terms of every other Job. */
 public final class ToolJob {
@@ -33,20 +34,18 @@ public final class ToolJob {
   public record Place(String image, String namespace, String serviceAccount, Duration within) {}
 
   /**
-   * Runs it and waits for its end.
+   * Prepares to run it and to wait for its end.
    *
-   * @return how it ended, whatever its exit code
+   * @param effect says to people what it is for
+   * @param reading gets how it ended, whatever its exit code
    */
-  public RunJob.Output run(Place place, List<String> args, Attempt attempt) {
-    return jobs.act(input(place, args), attempt).output();
-  }
-
-  /** The look of the Job, with a line before it that says what it is for. */
-  public Look look(Place place, List<String> args, String effect, Attempt attempt) {
-    Look look = jobs.look(input(place, args), attempt);
-    List<String> effects = new ArrayList<>(List.of(effect));
-    effects.addAll(look.effects());
-    return new Look(look.facts(), effects, look.fidelity());
+  public <O> Prepared<O> prepare(
+      Place place,
+      List<String> args,
+      String effect,
+      Attempt attempt,
+      Function<RunJob.Output, O> reading) {
+    return jobs.prepare(input(place, args), attempt, List.of(effect), reading);
   }
 
   private static RunJob.Input input(Place place, List<String> args) {

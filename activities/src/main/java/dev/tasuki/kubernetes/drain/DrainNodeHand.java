@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.drain;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Input;
@@ -21,7 +20,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Drains a node. */
-final class DrainNodeHand implements Hand<Input, Output> {
+final class DrainNodeHand implements PreparingHand<Input, Output> {
   private static final int SHOWN_COMPLAINTS = 5;
 
   private final KubernetesClients clients;
@@ -40,8 +39,25 @@ final class DrainNodeHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
+    KubernetesClient client = clients.reading(attempt.call());
+    PodsOfNode onNode = new PodsOfNode(client, input.node());
+    List<Pod> pods = onNode.now();
+    PodFilters.Sorted sorted = sort(client, input, pods);
+    return Prepared.inSteps(
+        facts(node, sorted),
+        () -> new DrainEffects(new Budgets(client)).of(node, sorted),
+        () -> {
+          refuseUncordoned(input, node);
+          Evictions evictions = new Evictions(() -> clients.changing(attempt.call()), input);
+          Output output = new Drain(onNode, evictions, input, attempt, clock).run(sorted, pods);
+          return new Outcome<>(output, output.changed());
+        });
+  }
+
+  /** Not in a look: the cordon may be a step under the same approval. */
+  private static void refuseUncordoned(Input input, Node node) {
     if (!NodeFields.unschedulable(node)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
@@ -49,30 +65,6 @@ final class DrainNodeHand implements Hand<Input, Output> {
                   + " kubernetes.cordon")
               .formatted(input.node()));
     }
-    KubernetesClient client = clients.reading(attempt.call());
-    List<Pod> pods = new PodsOfNode(client, input.node()).now();
-    PodFilters.Sorted sorted = sort(client, input, pods);
-    // On the very pods that are evicted: one may have come since the look.
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(node, sorted));
-    Output output =
-        new Drain(
-                new PodsOfNode(client, input.node()),
-                new Evictions(() -> clients.changing(attempt.call()), input),
-                input,
-                attempt,
-                clock)
-            .run(sorted, pods);
-    return new Outcome<>(output, output.changed());
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
-    KubernetesClient client = clients.reading(attempt.call());
-    PodFilters.Sorted sorted = sort(client, input, new PodsOfNode(client, input.node()).now());
-    List<String> effects = new DrainEffects(new Budgets(client)).of(node, sorted);
-    return new Look(facts(node, sorted), effects, contract().dryRun());
   }
 
   private static SortedMap<String, Object> facts(Node node, PodFilters.Sorted sorted) {

@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes.drain;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainPlan;
@@ -20,10 +19,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Sorts the pods of a node as a drain would. */
-final class DrainPlanHand implements Hand<Input, Output> {
+final class DrainPlanHand implements ReadingHand<Input, Output> {
   private static final int SHOWN = 250;
 
   private final KubernetesClients clients;
@@ -42,7 +40,7 @@ final class DrainPlanHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     Node node = nodes.get(attempt.call(), input.node());
     KubernetesClient client = clients.reading(attempt.call());
     PodFilters.Sorted sorted =
@@ -51,22 +49,15 @@ final class DrainPlanHand implements Hand<Input, Output> {
     List<Pod> evict = sorted.evict();
     List<DrainPlan.Obstacle> obstacles =
         evict.isEmpty() ? List.of() : new DrainObstacles(new Budgets(client).now()).of(sorted);
-    return new Outcome<>(
-        new Output(
-            evict.stream().map(PodFields::nameOf).limit(SHOWN).toList(),
-            sorted.leave().stream().limit(SHOWN).toList(),
-            obstacles.stream().limit(SHOWN).toList(),
-            evict.size(),
-            !sorted.lostForGood().isEmpty(),
-            !sorted.localDataLost().isEmpty(),
-            evict.stream().mapToDouble(pod -> requested(pod, "cpu")).sum(),
-            Math.round(evict.stream().mapToDouble(pod -> requested(pod, "memory")).sum())),
-        false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(
+        evict.stream().map(PodFields::nameOf).limit(SHOWN).toList(),
+        sorted.leave().stream().limit(SHOWN).toList(),
+        obstacles.stream().limit(SHOWN).toList(),
+        evict.size(),
+        !sorted.lostForGood().isEmpty(),
+        !sorted.localDataLost().isEmpty(),
+        evict.stream().mapToDouble(pod -> requested(pod, "cpu")).sum(),
+        Math.round(evict.stream().mapToDouble(pod -> requested(pod, "memory")).sum()));
   }
 
   /** A drain that nothing stops, so that every pod is sorted. */

@@ -1,15 +1,13 @@
 package dev.tasuki.kubernetes.node;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.NodeLogs;
 import dev.tasuki.catalogue.kubernetes.NodeLogs.Input;
 import dev.tasuki.catalogue.kubernetes.NodeLogs.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.Heads;
@@ -31,7 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Asks the agent of a node for its logs, once, and waits until they are stored. */
-final class NodeLogsHand implements Hand<Input, Output> {
+final class NodeLogsHand implements ObjectHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String API = "eks.amazonaws.com/v1alpha1";
   private static final String KIND = "NodeDiagnostic";
@@ -55,18 +53,9 @@ final class NodeLogsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(node, input, attempt));
     Instant until = clock.instant().plus(input.within());
-    GenericKubernetesResource asked = Conflicts.readAgain(attempt, () -> ask(input, attempt));
-    return new Outcome<>(stored(input, asked, until, attempt), true);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
     OneObject place = place(input, attempt);
     Optional<GenericKubernetesResource> found = place.findToChange(contract().name());
     List<String> effects = new ArrayList<>();
@@ -77,21 +66,26 @@ final class NodeLogsHand implements Hand<Input, Output> {
     if (found.isPresent()) {
       refuseOthers(input, found.get(), attempt);
       effects.add("takes away what is left of an earlier request for that node");
-    } else {
-      // With no URL in it: what is signed is for the agent alone.
-      var _ = place.rehearseApply(manifest(input, ON_THE_NODE, attempt), false);
     }
-    return new Look(facts(node, input, attempt), effects, contract().dryRun());
+    Prepared<Output> prepared =
+        Prepared.awaited(
+            facts(node, input, attempt),
+            effects,
+            () -> ask(input, place, found, attempt),
+            asked -> new Outcome<>(stored(input, asked, until, attempt), true));
+    // With no URL in it: what is signed is for the agent alone.
+    return found.isPresent()
+        ? prepared
+        : prepared.rehearsedBy(
+            () -> place.rehearseApply(manifest(input, ON_THE_NODE, attempt), false));
   }
 
-  private GenericKubernetesResource ask(Input input, Attempt attempt) {
-    OneObject place = place(input, attempt);
-    Optional<GenericKubernetesResource> found = place.findToChange(contract().name());
+  private GenericKubernetesResource ask(
+      Input input, OneObject place, Optional<GenericKubernetesResource> found, Attempt attempt) {
     if (found.filter(there -> ours(there, attempt)).isPresent()) {
       return found.get();
     }
     if (found.isPresent()) {
-      refuseOthers(input, found.get(), attempt);
       var _ = place.delete(found.get(), "Background", Optional.empty());
     }
     String destination =

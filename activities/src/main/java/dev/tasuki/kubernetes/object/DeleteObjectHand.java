@@ -1,9 +1,7 @@
 package dev.tasuki.kubernetes.object;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
@@ -11,21 +9,22 @@ import dev.tasuki.catalogue.kubernetes.DeleteObject.Input;
 import dev.tasuki.catalogue.kubernetes.DeleteObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Deletes an object and waits until it is gone. */
-final class DeleteObjectHand implements Hand<Input, Output> {
+final class DeleteObjectHand implements ObjectHand<Input, Output> {
   private static final String ASKED = "askedAt";
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -54,9 +53,51 @@ final class DeleteObjectHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     OneObject object = new OneObject(clients, attempt, place(input));
-    Asked asked = Conflicts.readAgain(attempt, () -> ask(input, attempt, object));
+    Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
+    Map<String, Object> facts = approvalFacts(input, found);
+    String what = place(input).shown();
+    Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));
+    Function<Asked, Outcome<Output>> waiting = asked -> gone(input, attempt, object, asked);
+    if (found.isEmpty()) {
+      return Prepared.awaited(
+          facts, List.of("%s is gone already".formatted(what)), () -> before, waiting);
+    }
+    GenericKubernetesResource there = found.get();
+    String uid = there.getMetadata().getUid();
+    boolean beingDeleted = there.getMetadata().getDeletionTimestamp() != null;
+    if (!uid.equals(input.uid())) {
+      return Prepared.awaited(
+          facts,
+          List.of("%s has UID %s, not %s: it is not deleted".formatted(what, uid, input.uid())),
+          () -> {
+            if (!beingDeleted) {
+              throw another(input, uid);
+            }
+            return before;
+          },
+          waiting);
+    }
+    if (beingDeleted) {
+      String effect = "%s is being deleted already; waits until it is gone".formatted(what);
+      return Prepared.awaited(facts, effects(there, effect), () -> before, waiting);
+    }
+    refuseUnexpected(input, there);
+    return Prepared.awaited(
+            facts,
+            effects(there, "deletes %s (UID %s)".formatted(what, uid), whatItOwns(input)),
+            () -> {
+              String version = there.getMetadata().getResourceVersion();
+              attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(what)));
+              boolean sent = object.delete(there, propagation(input), grace(input));
+              return sent ? new Asked(version) : before;
+            },
+            waiting)
+        .rehearsedBy(() -> object.rehearseDelete(there, propagation(input), grace(input)));
+  }
+
+  private Outcome<Output> gone(Input input, Attempt attempt, OneObject object, Asked asked) {
     Instant end = clock.instant().plus(input.within());
     Optional<GenericKubernetesResource> left = approved(object.find(), input);
     while (left.isPresent() && clock.instant().isBefore(end)) {
@@ -81,67 +122,22 @@ final class DeleteObjectHand implements Hand<Input, Output> {
         asked.changed());
   }
 
-  /** Asks once: what is being deleted already is left to that. */
-  private Asked ask(Input input, Attempt attempt, OneObject object) {
-    String before =
-        attempt.call().hint().map(hint -> hint.get(ASKED)).map(String::valueOf).orElse("");
-    Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
-    ApprovedFacts.check(contractOf(input), attempt.call(), facts(input, found));
-    if (found.isEmpty() || found.get().getMetadata().getDeletionTimestamp() != null) {
-      return new Asked(before);
-    }
-    GenericKubernetesResource there = found.get();
-    refuseAnother(input, there);
-    refuseUnexpected(input, there);
-    String version = there.getMetadata().getResourceVersion();
-    attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(place(input).shown())));
-    boolean sent = object.delete(there, propagation(input), grace(input));
-    return sent ? new Asked(version) : new Asked(before);
+  private static List<String> effects(GenericKubernetesResource there, String... first) {
+    return Effects.of(
+        List.of(first),
+        finalizers(there).stream().map(name -> "finalizer " + name + " may hold it").toList());
+  }
+
+  private static String whatItOwns(Input input) {
+    return switch (input.propagation()) {
+      case BACKGROUND -> "what it owns is deleted after it";
+      case FOREGROUND -> "what it owns is deleted before it";
+      case ORPHAN -> "what it owns is left";
+    };
   }
 
   @Override
-  public Look look(Input input, Attempt attempt) {
-    OneObject object = new OneObject(clients, attempt, place(input));
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
-          List<String> effects = new ArrayList<>();
-          if (found.isEmpty()) {
-            effects.add("%s is gone already".formatted(place(input).shown()));
-          } else {
-            effects.addAll(effects(input, object, found.get()));
-          }
-          return new Look(facts(input, found), Effects.of(effects, List.of()), contract().dryRun());
-        });
-  }
-
-  private List<String> effects(Input input, OneObject object, GenericKubernetesResource there) {
-    List<String> effects = new ArrayList<>();
-    String what = place(input).shown();
-    if (!there.getMetadata().getUid().equals(input.uid())) {
-      return List.of(
-          "%s has UID %s, not %s: it is not deleted"
-              .formatted(what, there.getMetadata().getUid(), input.uid()));
-    }
-    if (there.getMetadata().getDeletionTimestamp() != null) {
-      effects.add("%s is being deleted already; waits until it is gone".formatted(what));
-    } else {
-      refuseUnexpected(input, there);
-      var _ = object.rehearseDelete(there, propagation(input), grace(input));
-      effects.add("deletes %s (UID %s)".formatted(what, input.uid()));
-      effects.add(
-          switch (input.propagation()) {
-            case BACKGROUND -> "what it owns is deleted after it";
-            case FOREGROUND -> "what it owns is deleted before it";
-            case ORPHAN -> "what it owns is left";
-          });
-    }
-    finalizers(there).forEach(name -> effects.add("finalizer " + name + " may hold it"));
-    return effects;
-  }
-
-  private ContractFacts contractOf(Input input) {
+  public ContractFacts facts(Input input, Attempt attempt) {
     return place(input).facts(contract(), input.apiVersion());
   }
 
@@ -156,7 +152,7 @@ final class DeleteObjectHand implements Hand<Input, Output> {
     return found.filter(there -> there.getMetadata().getUid().equals(input.uid()));
   }
 
-  private static SortedMap<String, Object> facts(
+  private static SortedMap<String, Object> approvalFacts(
       Input input, Optional<GenericKubernetesResource> found) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(
@@ -177,13 +173,11 @@ final class DeleteObjectHand implements Hand<Input, Output> {
     return finalizers.isEmpty() ? "" : ", held by " + String.join(", ", finalizers);
   }
 
-  private void refuseAnother(Input input, GenericKubernetesResource there) {
-    if (!there.getMetadata().getUid().equals(input.uid())) {
-      throw new RunbookException(
-          RunbookError.TARGET_CONFLICT,
-          "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was deleted"
-              .formatted(place(input).shown(), there.getMetadata().getUid(), input.uid()));
-    }
+  private RunbookException another(Input input, String uid) {
+    return new RunbookException(
+        RunbookError.TARGET_CONFLICT,
+        "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was deleted"
+            .formatted(place(input).shown(), uid, input.uid()));
   }
 
   private void refuseUnexpected(Input input, GenericKubernetesResource there) {

@@ -2,8 +2,7 @@ package dev.tasuki.kubernetes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.GetObject;
 import dev.tasuki.catalogue.kubernetes.GetObject.Input;
@@ -15,12 +14,10 @@ import dev.tasuki.kubernetes.view.FlatObjects;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Reads one object. */
-final class GetObjectHand implements Hand<Input, KubernetesObject> {
+final class GetObjectHand implements ReadingHand<Input, KubernetesObject> {
   private final KubernetesClients clients;
 
   GetObjectHand(KubernetesClients clients) {
@@ -33,7 +30,7 @@ final class GetObjectHand implements Hand<Input, KubernetesObject> {
   }
 
   @Override
-  public Outcome<KubernetesObject> act(Input input, Attempt attempt) {
+  public KubernetesObject read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     Optional<Kind> known =
         input.apiVersion().isEmpty()
@@ -54,15 +51,8 @@ final class GetObjectHand implements Hand<Input, KubernetesObject> {
                         RunbookError.TARGET_NOT_FOUND,
                         "cluster \"%s\" has no %s"
                             .formatted(attempt.call().target().name(), place.shown())));
-    return new Outcome<>(
-        known
-            .map(kind -> FlatObjects.of(client, kind, object, key -> true))
-            .orElseGet(() -> FlatObjects.custom(place.apiVersion(), place.kind(), object)),
-        false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return known
+        .map(kind -> FlatObjects.of(client, kind, object, key -> true))
+        .orElseGet(() -> FlatObjects.custom(place.apiVersion(), place.kind(), object));
   }
 }

@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes.object;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects;
@@ -20,11 +19,10 @@ import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Lists objects of a kind. */
-final class ListObjectsHand implements Hand<Input, Output> {
+final class ListObjectsHand implements ReadingHand<Input, Output> {
   private static final long KEPT_CHARACTERS = 16L * 1024 * 1024;
   private static final Comparator<KubernetesObject> BY_NAME =
       Comparator.comparing(KubernetesObject::namespace).thenComparing(KubernetesObject::name);
@@ -41,7 +39,7 @@ final class ListObjectsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
     ObjectReads.Wanted wanted =
         new ObjectReads.Wanted(
@@ -50,7 +48,7 @@ final class ListObjectsHand implements Hand<Input, Output> {
         input.apiVersion().isEmpty()
             ? known(client, Kinds.known(contract().name(), input.kind()), wanted, input)
             : custom(client, wanted, input);
-    return new Outcome<>(new Output(items.stream().sorted(BY_NAME).toList()), false);
+    return new Output(items.stream().sorted(BY_NAME).toList());
   }
 
   private static List<KubernetesObject> known(
@@ -81,10 +79,5 @@ final class ListObjectsHand implements Hand<Input, Output> {
               }
               return custom;
             });
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
   }
 }

@@ -4,7 +4,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.PreparingHand;
 import java.util.function.Supplier;
 
-/** Changes one object, on the condition that it is still as it was read. */
+/** Changes objects on the condition that they are as they were read; prepares anew if not. */
 public interface ObjectHand<I extends Record, O> extends PreparingHand<I, O> {
   @Override
   default <T> T readAgain(Attempt attempt, Supplier<T> readAndSend) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * One object of any kind: read, and changed on the condition that it is still the one that was
  * read.
  *
- * <p>Every change is fenced. Wrap reading, deciding and changing in {@link Conflicts#readAgain}.
+ * <p>Every change is fenced. An {@link ObjectHand} reads and decides again after a conflict.
  */
 public final class OneObject {
   /**

@@ -19,7 +19,7 @@ public final class Resumed {
    * @param fact that identifies it
    */
   public static SortedMap<String, Object> facts(ActionCall call, String fact, Object identity) {
-    SortedMap<String, Object> facts = new TreeMap<>(call.approvedFacts().orElseGet(TreeMap::new));
+    SortedMap<String, Object> facts = new TreeMap<>(approved(call));
     facts.put(fact, identity);
     return facts;
   }
@@ -40,5 +40,10 @@ public final class Resumed {
   /** What a lost attempt of this step noted before its change, of the object with that UID. */
   public static Optional<SortedMap<String, Object>> noted(ActionCall call, String uid) {
     return call.hint().map(Json::tree).filter(hint -> uid.equals(hint.get("uid")));
+  }
+
+  /** The facts where the change is made already and nothing is left to compare. */
+  public static SortedMap<String, Object> approved(ActionCall call) {
+    return call.approvedFacts().orElseGet(TreeMap::new);
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes.object;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Looks at an object until it is as asked for. */
-final class WaitForHand implements Hand<Input, Output> {
+final class WaitForHand implements ReadingHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String BEGAN = "began";
   private static final String GONE = "gone";
@@ -45,7 +45,7 @@ final class WaitForHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     OneObject object = new OneObject(clients, attempt, place(input));
     Instant began = began(attempt);
     Instant until = began.plus(input.within());
@@ -57,7 +57,7 @@ final class WaitForHand implements Hand<Input, Output> {
       String wanted = input.gone() ? GONE : input.value();
       since = is.equals(wanted) ? since.or(() -> Optional.of(now)) : Optional.empty();
       if (since.filter(first -> !first.plus(input.stableFor()).isAfter(now)).isPresent()) {
-        return new Outcome<>(output(read, Duration.between(began, now)), false);
+        return output(read, Duration.between(began, now));
       }
       String stands =
           "%s: %s is \"%s\", waited for is \"%s\""
@@ -81,7 +81,7 @@ final class WaitForHand implements Hand<Input, Output> {
   @Override
   public Look look(Input input, Attempt attempt) {
     var _ = what(input);
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return ReadingHand.super.look(input, attempt);
   }
 
   /** A lost attempt's waiting counts. */

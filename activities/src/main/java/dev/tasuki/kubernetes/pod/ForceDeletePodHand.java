@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.pod;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
@@ -27,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Forgets a pod whose node is gone for good. */
-final class ForceDeletePodHand implements Hand<Input, Output> {
+final class ForceDeletePodHand implements PreparingHand<Input, Output> {
   private static final String NODE = "node";
 
   private final KubernetesClients clients;
@@ -42,7 +41,7 @@ final class ForceDeletePodHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     OneObject place = place(input, attempt);
     Optional<GenericKubernetesResource> pod =
         ofThatUid(input, place.findToChange(contract().name()));
@@ -50,38 +49,12 @@ final class ForceDeletePodHand implements Hand<Input, Output> {
       // Nothing is left to compare; whether this step did it, a lost attempt has noted.
       Optional<SortedMap<String, Object>> noted = Resumed.noted(attempt.call(), input.uid());
       String node = noted.map(hint -> Tree.text(hint, NODE)).orElse("");
-      return new Outcome<>(new Output(noted.isPresent(), node, List.of()), noted.isPresent());
-    }
-    String node = node(pod.get());
-    Optional<GenericKubernetesResource> machine = machine(node, attempt);
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), facts(input, machine));
-    refuseWhereItMayRun(input, node, machine);
-    attempt.progress(
-        Map.of(
-            "uid",
-            input.uid(),
-            NODE,
-            node,
-            "line",
-            "forgets pod %s/%s".formatted(input.namespace(), input.pod())));
-    boolean changed = place.deleteAnyVersion(input.uid(), "Background", Optional.of(0L));
-    List<String> finalizers =
-        ofThatUid(input, place.find())
-            .map(left -> Shown.some(finalizers(left)))
-            .orElseGet(List::of);
-    return new Outcome<>(new Output(changed, node, finalizers), changed);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    Optional<GenericKubernetesResource> pod =
-        ofThatUid(input, place(input, attempt).findToChange(contract().name()));
-    if (pod.isEmpty()) {
-      return new Look(
-          facts(input, Optional.empty()),
-          List.of("changes nothing: no pod of that name has the UID " + input.uid()),
-          contract().dryRun());
+      return Prepared.nothing(
+              approvalFacts(input, Optional.empty()),
+              List.of("changes nothing: no pod of that name has the UID " + input.uid()),
+              new Output(noted.isPresent(), node, List.of()),
+              noted.isPresent())
+          .afterLoss(Resumed.approved(attempt.call()));
     }
     String node = node(pod.get());
     Optional<GenericKubernetesResource> machine = machine(node, attempt);
@@ -97,7 +70,26 @@ final class ForceDeletePodHand implements Hand<Input, Output> {
     if (!finalizers(pod.get()).isEmpty()) {
       effects.add("finalizers hold it: " + String.join(", ", Shown.some(finalizers(pod.get()))));
     }
-    return new Look(facts(input, machine), effects, contract().dryRun());
+    return Prepared.inSteps(
+        approvalFacts(input, machine), () -> effects, () -> forget(input, place, node, attempt));
+  }
+
+  private static Outcome<Output> forget(
+      Input input, OneObject place, String node, Attempt attempt) {
+    attempt.progress(
+        Map.of(
+            "uid",
+            input.uid(),
+            NODE,
+            node,
+            "line",
+            "forgets pod %s/%s".formatted(input.namespace(), input.pod())));
+    boolean changed = place.deleteAnyVersion(input.uid(), "Background", Optional.of(0L));
+    List<String> finalizers =
+        ofThatUid(input, place.find())
+            .map(left -> Shown.some(finalizers(left)))
+            .orElseGet(List::of);
+    return new Outcome<>(new Output(changed, node, finalizers), changed);
   }
 
   private static void refuseWhereItMayRun(
@@ -119,7 +111,7 @@ final class ForceDeletePodHand implements Hand<Input, Output> {
                     && Tree.text(condition, "status").equals("True"));
   }
 
-  private static SortedMap<String, Object> facts(
+  private static SortedMap<String, Object> approvalFacts(
       Input input, Optional<GenericKubernetesResource> machine) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(ForceDeletePod.UID, input.uid());

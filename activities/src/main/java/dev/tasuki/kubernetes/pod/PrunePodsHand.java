@@ -1,9 +1,8 @@
 package dev.tasuki.kubernetes.pod;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
@@ -38,7 +37,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Deletes pods that have ended. */
-final class PrunePodsHand implements Hand<Input, Output> {
+final class PrunePodsHand implements PreparingHand<Input, Output> {
   /** Name and UID of the pod whose deletion was sent last. */
   private static final String ASKED = "asked";
 
@@ -61,12 +60,27 @@ final class PrunePodsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
     List<Pod> pods = ended(input, attempt);
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()),
-        attempt.call(),
-        facts(Resumed.atMost(attempt.call(), PrunePods.PODS, names(pods))));
+    List<String> names = pods.stream().map(pod -> pod.getMetadata().getName()).toList();
+    return Prepared.inSteps(
+            Map.of(PrunePods.PODS, names), () -> effects(input, pods), () -> prune(pods, attempt))
+        .afterLoss(Map.of(PrunePods.PODS, Resumed.atMost(attempt.call(), PrunePods.PODS, names)));
+  }
+
+  private static List<String> effects(Input input, List<Pod> pods) {
+    List<String> effects = new ArrayList<>();
+    effects.add(
+        "deletes %d pods of namespace %s that have ended"
+            .formatted(pods.size(), input.namespace()));
+    pods.stream().limit(SHOWN).map(PrunePodsHand::shown).forEach(effects::add);
+    if (pods.size() > SHOWN) {
+      effects.add("and %d more".formatted(pods.size() - SHOWN));
+    }
+    return effects;
+  }
+
+  private Outcome<Output> prune(List<Pod> pods, Attempt attempt) {
     SortedMap<String, Object> earlier =
         attempt.call().hint().<SortedMap<String, Object>>map(TreeMap::new).orElseGet(TreeMap::new);
     List<String> deleted = new ArrayList<>(Tree.texts(earlier, DELETED));
@@ -121,20 +135,6 @@ final class PrunePodsHand implements Hand<Input, Output> {
     return ObjectPlace.of(Kind.POD, namespace, name);
   }
 
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    List<Pod> pods = ended(input, attempt);
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "deletes %d pods of namespace %s that have ended"
-            .formatted(pods.size(), input.namespace()));
-    pods.stream().limit(SHOWN).map(PrunePodsHand::shown).forEach(effects::add);
-    if (pods.size() > SHOWN) {
-      effects.add("and %d more".formatted(pods.size() - SHOWN));
-    }
-    return new Look(facts(names(pods)), effects, contract().dryRun());
-  }
-
   private static String shown(Pod pod) {
     String reason = pod.getStatus().getReason();
     return "%s: %s%s"
@@ -142,14 +142,6 @@ final class PrunePodsHand implements Hand<Input, Output> {
             pod.getMetadata().getName(),
             pod.getStatus().getPhase(),
             reason == null ? "" : ", " + Shown.text(reason));
-  }
-
-  private static SortedMap<String, Object> facts(List<?> pods) {
-    return new TreeMap<>(Map.of(PrunePods.PODS, pods));
-  }
-
-  private static List<String> names(List<Pod> pods) {
-    return pods.stream().map(pod -> pod.getMetadata().getName()).toList();
   }
 
   /** By name. */

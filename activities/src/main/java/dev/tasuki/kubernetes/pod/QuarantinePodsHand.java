@@ -1,9 +1,7 @@
 package dev.tasuki.kubernetes.pod;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods.Held;
@@ -11,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.QuarantinePods.Input;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Shown;
@@ -27,7 +26,7 @@ import java.util.SortedMap;
 /**
  * Puts pods into quarantine: the policy first, so that none is without labels and yet connected.
  */
-final class QuarantinePodsHand implements Hand<Input, Output> {
+final class QuarantinePodsHand implements ObjectHand<Input, Output> {
   private final KubernetesClients clients;
 
   QuarantinePodsHand(KubernetesClients clients) {
@@ -40,13 +39,54 @@ final class QuarantinePodsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    Quarantine quarantine = quarantine(input, attempt);
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    Quarantine quarantine =
+        new Quarantine(clients, attempt, input.namespace(), input.incident(), input.pods());
     SortedMap<String, GenericKubernetesResource> there = quarantine.there(contract().name());
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), quarantine.facts(there));
     there.values().forEach(quarantine::refuse);
     refuseNone(input, attempt, there);
+    return Prepared.inSteps(
+            quarantine.facts(there),
+            () -> effects(input, quarantine, there, attempt),
+            () -> cutOff(quarantine, there, attempt))
+        .rehearsedBy(() -> rehearse(quarantine, there));
+  }
+
+  private static void rehearse(
+      Quarantine quarantine, SortedMap<String, GenericKubernetesResource> there) {
+    var _ = quarantine.policy().rehearseApply(quarantine.manifest(), false);
+    there.forEach(
+        (name, pod) -> {
+          if (!quarantine.holds(pod)) {
+            var _ = quarantine.pod(name).rehearseMerge(pod, quarantine.putting(pod, ""), "");
+          }
+        });
+  }
+
+  private List<String> effects(
+      Input input,
+      Quarantine quarantine,
+      SortedMap<String, GenericKubernetesResource> there,
+      Attempt attempt) {
+    List<String> effects =
+        new ArrayList<>(
+            OpenPolicies.warnings(
+                clients.reading(attempt.call()),
+                input.namespace(),
+                quarantine.policyName(),
+                Map.of(QuarantinePods.LABEL, input.incident())));
+    effects.add(
+        "NetworkPolicy %s allows nothing to and from these pods, where the cluster's network enforces policies; open connections may go on"
+            .formatted(quarantine.policyName()));
+    there.forEach((name, pod) -> effects.add(effect(name, pod, quarantine)));
+    quarantine.names().stream()
+        .filter(name -> !there.containsKey(name))
+        .forEach(name -> effects.add("pod %s is not there".formatted(name)));
+    return effects;
+  }
+
+  private static Outcome<Output> cutOff(
+      Quarantine quarantine, SortedMap<String, GenericKubernetesResource> there, Attempt attempt) {
     boolean changed = quarantine.policy().find().isEmpty();
     if (changed) {
       var _ = quarantine.policy().apply(quarantine.manifest(), false);
@@ -103,40 +143,6 @@ final class QuarantinePodsHand implements Hand<Input, Output> {
     }
   }
 
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          Quarantine quarantine = quarantine(input, attempt);
-          SortedMap<String, GenericKubernetesResource> there = quarantine.there(contract().name());
-          there.values().forEach(quarantine::refuse);
-          refuseNone(input, attempt, there);
-          var _ = quarantine.policy().rehearseApply(quarantine.manifest(), false);
-          List<String> effects =
-              new ArrayList<>(
-                  OpenPolicies.warnings(
-                      clients.reading(attempt.call()),
-                      input.namespace(),
-                      quarantine.policyName(),
-                      Map.of(QuarantinePods.LABEL, input.incident())));
-          effects.add(
-              "NetworkPolicy %s allows nothing to and from these pods, where the cluster's network enforces policies; open connections may go on"
-                  .formatted(quarantine.policyName()));
-          there.forEach(
-              (name, pod) -> {
-                if (!quarantine.holds(pod)) {
-                  var _ = quarantine.pod(name).rehearseMerge(pod, quarantine.putting(pod, ""), "");
-                }
-                effects.add(effect(name, pod, quarantine));
-              });
-          quarantine.names().stream()
-              .filter(name -> !there.containsKey(name))
-              .forEach(name -> effects.add("pod %s is not there".formatted(name)));
-          return new Look(quarantine.facts(there), effects, contract().dryRun());
-        });
-  }
-
   private static String effect(String name, GenericKubernetesResource pod, Quarantine quarantine) {
     if (quarantine.holds(pod)) {
       return "pod %s is in this quarantine already".formatted(name);
@@ -150,9 +156,5 @@ final class QuarantinePodsHand implements Hand<Input, Output> {
             Tree.yes(pod.getAdditionalProperties(), "spec", "hostNetwork")
                 ? "; IT IS ON ITS NODE'S NETWORK, WHERE NO POLICY HOLDS: isolate the node"
                 : "");
-  }
-
-  private Quarantine quarantine(Input input, Attempt attempt) {
-    return new Quarantine(clients, attempt, input.namespace(), input.incident(), input.pods());
   }
 }

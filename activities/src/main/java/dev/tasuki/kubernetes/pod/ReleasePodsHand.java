@@ -1,9 +1,7 @@
 package dev.tasuki.kubernetes.pod;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods;
@@ -11,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.ReleasePods.Input;
 import dev.tasuki.catalogue.kubernetes.ReleasePods.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.read.Listing;
 import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
@@ -23,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Lets pods out of quarantine; their labels first, so that none is connected and yet unknown. */
-final class ReleasePodsHand implements Hand<Input, Output> {
+final class ReleasePodsHand implements ObjectHand<Input, Output> {
   private static final String RELEASED = "released";
   private static final int MOST = 500;
 
@@ -39,11 +38,42 @@ final class ReleasePodsHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    Quarantine quarantine = quarantine(input, attempt);
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    Quarantine quarantine =
+        new Quarantine(clients, attempt, input.namespace(), input.incident(), input.pods());
     SortedMap<String, GenericKubernetesResource> there = quarantine.there(contract().name());
-    ApprovedFacts.check(
-        contract().facts(attempt.call().input()), attempt.call(), quarantine.facts(there));
+    List<GenericKubernetesResource> held =
+        there.values().stream().filter(quarantine::holds).toList();
+    return Prepared.inSteps(
+            quarantine.facts(there),
+            () -> effects(quarantine, held),
+            () -> release(input, quarantine, there, attempt))
+        .rehearsedBy(() -> held.forEach(pod -> rehearse(quarantine, pod)));
+  }
+
+  private static void rehearse(Quarantine quarantine, GenericKubernetesResource pod) {
+    var _ =
+        quarantine
+            .pod(pod.getMetadata().getName())
+            .rehearseMerge(pod, quarantine.releasing(pod), "");
+  }
+
+  private static List<String> effects(Quarantine quarantine, List<GenericKubernetesResource> held) {
+    return held.isEmpty()
+        ? List.of("changes nothing: none of these pods is in this quarantine")
+        : held.stream().map(pod -> effect(quarantine, pod)).toList();
+  }
+
+  private static String effect(Quarantine quarantine, GenericKubernetesResource pod) {
+    return "pod %s is connected again, with the labels %s; what selects them takes it back"
+        .formatted(pod.getMetadata().getName(), Shown.text(quarantine.labels(pod).toString()));
+  }
+
+  private Outcome<Output> release(
+      Input input,
+      Quarantine quarantine,
+      SortedMap<String, GenericKubernetesResource> there,
+      Attempt attempt) {
     List<String> released =
         new ArrayList<>(Tree.texts(attempt.call().hint().orElseGet(TreeMap::new), RELEASED));
     for (String name : there.keySet()) {
@@ -91,33 +121,5 @@ final class ReleasePodsHand implements Hand<Input, Output> {
             QuarantinePods.LABEL + "=" + input.incident(),
             MOST)
         .isEmpty();
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          Quarantine quarantine = quarantine(input, attempt);
-          SortedMap<String, GenericKubernetesResource> there = quarantine.there(contract().name());
-          List<String> effects = new ArrayList<>();
-          there.forEach(
-              (name, pod) -> {
-                if (quarantine.holds(pod)) {
-                  var _ = quarantine.pod(name).rehearseMerge(pod, quarantine.releasing(pod), "");
-                  effects.add(
-                      "pod %s is connected again, with the labels %s; what selects them takes it back"
-                          .formatted(name, Shown.text(quarantine.labels(pod).toString())));
-                }
-              });
-          if (effects.isEmpty()) {
-            effects.add("changes nothing: none of these pods is in this quarantine");
-          }
-          return new Look(quarantine.facts(there), effects, contract().dryRun());
-        });
-  }
-
-  private Quarantine quarantine(Input input, Attempt attempt) {
-    return new Quarantine(clients, attempt, input.namespace(), input.incident(), input.pods());
   }
 }

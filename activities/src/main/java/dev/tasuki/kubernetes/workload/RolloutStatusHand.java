@@ -1,8 +1,7 @@
 package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.RolloutStatus;
 import dev.tasuki.catalogue.kubernetes.RolloutStatus.Input;
@@ -20,10 +19,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.TreeMap;
 
 /** Tells how far a rollout is. */
-final class RolloutStatusHand implements Hand<Input, Output> {
+final class RolloutStatusHand implements ReadingHand<Input, Output> {
   private static final int PODS = 2_000;
 
   private final KubernetesClients clients;
@@ -40,7 +38,7 @@ final class RolloutStatusHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     ObjectPlace place =
         Workloads.place(contract().name(), input.kind(), input.namespace(), input.name());
     GenericKubernetesResource workload = new OneObject(clients, attempt, place).get();
@@ -54,25 +52,18 @@ final class RolloutStatusHand implements Hand<Input, Output> {
                     && !since.plus(input.stableFor()).isAfter(clock.instant())));
     Long generation = workload.getMetadata().getGeneration();
     String revision = Metadata.annotation(workload, Revisions.DEPLOYMENT_REVISION);
-    return new Outcome<>(
-        new Output(
-            progress.done(),
-            ready,
-            progress.failed(),
-            progress.because(),
-            workload.getMetadata().getUid(),
-            generation == null ? 0 : generation,
-            revision.matches("[0-9]{1,18}") ? Long.parseLong(revision) : 0,
-            progress.desired(),
-            progress.updated(),
-            progress.available(),
-            since),
-        false);
-  }
-
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return new Output(
+        progress.done(),
+        ready,
+        progress.failed(),
+        progress.because(),
+        workload.getMetadata().getUid(),
+        generation == null ? 0 : generation,
+        revision.matches("[0-9]{1,18}") ? Long.parseLong(revision) : 0,
+        progress.desired(),
+        progress.updated(),
+        progress.available(),
+        since);
   }
 
   private static Instant readySince(

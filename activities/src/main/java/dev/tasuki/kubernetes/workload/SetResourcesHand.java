@@ -1,9 +1,7 @@
 package dev.tasuki.kubernetes.workload;
 
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.SetResources;
@@ -11,7 +9,7 @@ import dev.tasuki.catalogue.kubernetes.SetResources.Input;
 import dev.tasuki.catalogue.kubernetes.SetResources.Output;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Conflicts;
+import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
@@ -25,11 +23,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets what a container of a workload requests and may use: in its template, or in its pods. */
-final class SetResourcesHand implements Hand<Input, Output> {
+final class SetResourcesHand implements ObjectHand<Input, Output> {
   private static final String BEFORE = "before";
   private static final int PODS = 500;
   private static final int SHOWN = 15;
@@ -46,70 +45,56 @@ final class SetResourcesHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    Seen seen = see(input, attempt);
     // Noted before the first change: some pods may have what is wanted when it is read again.
-    SortedMap<String, Object> noted = new TreeMap<>();
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          Seen seen = see(input, attempt);
-          ApprovedFacts.check(
-              contract().facts(attempt.call().input()), attempt.call(), seen.facts(attempt));
-          if (noted.isEmpty()) {
-            Resumed.noted(attempt.call(), seen.uid()).ifPresent(hint -> noted.putAll(hint));
-          }
-          if (noted.isEmpty() && !seen.toChange().isEmpty()) {
-            noted.put("uid", seen.uid());
-            noted.put(BEFORE, seen.before().amounts());
-            noted.put("line", seen.effect());
-          }
-          boolean changed = !noted.isEmpty();
-          if (changed) {
-            attempt.progress(noted);
-          }
-          String version = seen.version();
-          for (Holder one : seen.toChange()) {
-            GenericKubernetesResource now =
-                one.object().mergeByName(one.read(), one.patch(), one.subresource());
-            if (!input.inPlace()) {
-              version = now.getMetadata().getResourceVersion();
-            }
-          }
-          ContainerResources before =
-              changed ? new ContainerResources(texts(Tree.map(noted, BEFORE))) : seen.before();
-          return new Outcome<>(
-              new Output(
-                  changed,
-                  input.inPlace(),
-                  before.amount(ContainerResources.MEMORY_REQUEST),
-                  before.amount(ContainerResources.MEMORY_LIMIT),
-                  before.amount(ContainerResources.CPU_REQUEST),
-                  before.amount(ContainerResources.CPU_LIMIT),
-                  seen.uid(),
-                  seen.version(),
-                  version),
-              changed);
-        });
+    Optional<Map<String, Object>> earlier =
+        Optional.of(attempt.lastProgress()).filter(noted -> seen.uid().equals(noted.get("uid")));
+    List<String> effects = new ArrayList<>();
+    effects.add(
+        seen.toChange().isEmpty() ? "changes nothing: it has these already" : seen.effect());
+    seen.toChange().stream().limit(SHOWN).map(Holder::shown).forEach(effects::add);
+    if (seen.toChange().size() > SHOWN) {
+      effects.add("and %d pods more".formatted(seen.toChange().size() - SHOWN));
+    }
+    if (seen.toChange().isEmpty() && earlier.isEmpty()) {
+      Output output = output(false, input, seen, seen.before(), seen.version());
+      return Prepared.nothing(seen.facts(attempt), effects, output, false);
+    }
+    Map<String, Object> noted =
+        earlier.orElseGet(
+            () ->
+                Map.of("uid", seen.uid(), BEFORE, seen.before().amounts(), "line", seen.effect()));
+    return Prepared.change(seen.facts(attempt), effects, () -> send(input, seen, noted, attempt))
+        .rehearsedBy(() -> seen.toChange().forEach(Holder::rehearse));
   }
 
-  @Override
-  public Look look(Input input, Attempt attempt) {
-    return Conflicts.readAgain(
-        attempt,
-        () -> {
-          Seen seen = see(input, attempt);
-          for (Holder one : seen.toChange()) {
-            var _ = one.object().rehearseMergeByName(one.read(), one.patch(), one.subresource());
-          }
-          List<String> effects = new ArrayList<>();
-          effects.add(
-              seen.toChange().isEmpty() ? "changes nothing: it has these already" : seen.effect());
-          seen.toChange().stream().limit(SHOWN).map(Holder::shown).forEach(effects::add);
-          if (seen.toChange().size() > SHOWN) {
-            effects.add("and %d pods more".formatted(seen.toChange().size() - SHOWN));
-          }
-          return new Look(seen.facts(attempt), effects, contract().dryRun());
-        });
+  private static Output send(Input input, Seen seen, Map<String, Object> noted, Attempt attempt) {
+    attempt.progress(noted);
+    String version = seen.version();
+    for (Holder one : seen.toChange()) {
+      GenericKubernetesResource now =
+          one.object().mergeByName(one.read(), one.patch(), one.subresource());
+      if (!input.inPlace()) {
+        version = now.getMetadata().getResourceVersion();
+      }
+    }
+    return output(
+        true, input, seen, new ContainerResources(texts(Tree.map(noted, BEFORE))), version);
+  }
+
+  private static Output output(
+      boolean changed, Input input, Seen seen, ContainerResources before, String version) {
+    return new Output(
+        changed,
+        input.inPlace(),
+        before.amount(ContainerResources.MEMORY_REQUEST),
+        before.amount(ContainerResources.MEMORY_LIMIT),
+        before.amount(ContainerResources.CPU_REQUEST),
+        before.amount(ContainerResources.CPU_LIMIT),
+        seen.uid(),
+        seen.version(),
+        version);
   }
 
   /**
@@ -124,6 +109,10 @@ final class SetResourcesHand implements Hand<Input, Output> {
       Map<String, Object> patch,
       String subresource,
       ContainerResources now) {
+    void rehearse() {
+      var _ = object.rehearseMergeByName(read, patch, subresource);
+    }
+
     String shown() {
       return "%s has %s".formatted(name, now.shown());
     }

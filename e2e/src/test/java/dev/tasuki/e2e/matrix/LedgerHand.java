@@ -1,22 +1,21 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.e2e.matrix.Kind.Input;
 import dev.tasuki.e2e.matrix.Kind.Output;
 import dev.tasuki.json.Json;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Changes the ledger as a hand of Tasuki would: reads, fences, changes, and reads once more. */
-final class LedgerHand implements Hand<Input, Output> {
+final class LedgerHand implements PreparingHand<Input, Output> {
   /** A read may be held longer than a change. */
   private static final Duration READ = Duration.ofSeconds(50);
 
@@ -41,7 +40,12 @@ final class LedgerHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return Prepared.inSteps(
+        Map.of(), () -> List.of("writes " + input.entry()), () -> write(input, attempt));
+  }
+
+  private Outcome<Output> write(Input input, Attempt attempt) {
     send(Ask.What.READ, input, attempt.call(), READ);
     attempt.fence();
     boolean changed = send(Ask.What.CHANGE, input, attempt.call(), Kind.REQUEST).equals("done");
@@ -50,14 +54,9 @@ final class LedgerHand implements Hand<Input, Output> {
   }
 
   @Override
-  public Look look(Input input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("writes " + input.entry()), Fidelity.NONE);
-  }
-
-  @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
     if (kind != Kind.PROBE) {
-      return Hand.super.probe(input, lost);
+      return PreparingHand.super.probe(input, lost);
     }
     return send(Ask.What.FIND, input, lost.call(), READ).equals("there")
         ? new ProbeAnswer.Happened(new ActionAnswer(Json.tree(new Output(input.entry())), true))

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Reads whether an entry is in the ledger; what was accepted may have failed since. */
-final class LookHand implements Hand<LookHand.Input, LookHand.Output> {
+final class LookHand implements ReadingHand<LookHand.Input, LookHand.Output> {
   static final String ACTION = "ledger.look";
 
   static final ActionContract<Input, Output> CONTRACT =
@@ -55,10 +55,10 @@ final class LookHand implements Hand<LookHand.Input, LookHand.Output> {
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
+  public Output read(Input input, Attempt attempt) {
     Entry entry = new Entry(attempt.call().run().workflowId(), input.entry());
     Ask ask = new Ask(Ask.What.LOOK, entry, Kind.SAFE, "");
-    return new Outcome<>(new Output(ledger.send(ask, Kind.REQUEST).equals("there")), false);
+    return new Output(ledger.send(ask, Kind.REQUEST).equals("there"));
   }
 
   @Override

@@ -49,6 +49,11 @@ final class PacedAttempt implements Attempt {
   }
 
   @Override
+  public Map<String, Object> lastProgress() {
+    return attempt.lastProgress();
+  }
+
+  @Override
   public void pause(Duration duration) {
     if (turnsLeft-- == 0) {
       throw new RunbookException(RunbookError.FENCED, "lost, by the test");

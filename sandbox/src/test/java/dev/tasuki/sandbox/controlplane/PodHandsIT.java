@@ -219,8 +219,7 @@ class PodHandsIT {
         .hasMessageContaining("is to set nothing");
   }
 
-  @Test
-  void inPlaceThePodsAreChangedAndTheTemplateIsNot() {
+  private Hands twoPodsWithLimits() {
     shop.deployment("api", 2);
     Hands hands = settingResources();
     hands.act(
@@ -238,6 +237,12 @@ class PodHandsIT {
                                     .getResources()
                                     .getLimits()
                                     .isEmpty()));
+    return hands;
+  }
+
+  @Test
+  void inPlaceThePodsAreChangedAndTheTemplateIsNot() {
+    Hands hands = twoPodsWithLimits();
     SetResources.Input raise = memory("", "1Gi", true);
     Look look = hands.look(SetResources.CONTRACT, raise, constant(RealAttempt.ungated()));
     RealAttempt first = constant(RealAttempt.approved(look.facts())).lostAfter(1);
@@ -252,6 +257,26 @@ class PodHandsIT {
         .allMatch(
             pod -> limit(pod.getSpec().getContainers().getFirst()).equals(new Quantity("1Gi")));
     assertThat(limit(ofTemplate())).isEqualTo(new Quantity("512Mi"));
+  }
+
+  @Test
+  void whatThePodsHadBeforeIsKnownAfterAConflictHalfWay() {
+    Hands hands = twoPodsWithLimits();
+    String second =
+        shop.pods().stream().map(pod -> pod.getMetadata().getName()).sorted().toList().getLast();
+    RealAttempt attempt =
+        constant(RealAttempt.ungated())
+            .beforeChange(
+                () ->
+                    shop.edit(
+                        shop.pod(second), pod -> pod.getMetadata().getLabels().put("by", "other")));
+
+    SetResources.Output output =
+        hands.act(SetResources.CONTRACT, memory("", "1Gi", true), attempt).output();
+
+    assertThat(attempt.auditIds()).as("one was sent again").hasSizeGreaterThan(2);
+    assertThat(output.memoryLimitBefore()).isEqualTo("512Mi");
+    staff.assertAccepted(2, "patch", "pods/resize");
   }
 
   @Test

@@ -144,6 +144,11 @@ final class RealAttempt implements Attempt {
   }
 
   @Override
+  public Map<String, Object> lastProgress() {
+    return progress.isEmpty() ? call.hint().orElseGet(TreeMap::new) : progress.getLast();
+  }
+
+  @Override
   public void pause(Duration duration) {
     Await.pause(duration);
   }

@@ -34,6 +34,11 @@ class PostMessageTest {
     }
 
     @Override
+    public Map<String, Object> lastProgress() {
+      return Map.of();
+    }
+
+    @Override
     public void pause(Duration duration) {
       throw new AssertionError("posting does not wait");
     }

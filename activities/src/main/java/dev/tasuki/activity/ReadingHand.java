@@ -1,0 +1,21 @@
+package dev.tasuki.activity;
+
+import dev.tasuki.attempt.Look;
+import java.util.List;
+import java.util.TreeMap;
+
+/** A hand that changes nothing. */
+public non-sealed interface ReadingHand<I extends Record, O> extends Hand<I, O> {
+
+  O read(I input, Attempt attempt);
+
+  @Override
+  default Outcome<O> act(I input, Attempt attempt) {
+    return new Outcome<>(read(input, attempt), false);
+  }
+
+  @Override
+  default Look look(I input, Attempt attempt) {
+    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+  }
+}
