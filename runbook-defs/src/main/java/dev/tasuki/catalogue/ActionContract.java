@@ -50,55 +50,20 @@ public record ActionContract<I extends Record, O>(
     manual = List.copyOf(manual);
   }
 
-  /** A contract that says the same whatever its inputs are. */
-  public ActionContract(
-      String name,
-      String summary,
-      TargetKind place,
-      Class<I> input,
-      Class<O> output,
-      Risk risk,
-      Repeat repeat,
-      Timing timing,
-      Inverse inverse,
-      Fidelity dryRun,
-      List<Permission> permissions,
-      List<String> approvalFacts,
-      List<String> manual) {
-    this(
-        name,
-        summary,
-        place,
-        input,
-        output,
-        risk,
-        repeat,
-        timing,
-        inverse,
-        dryRun,
-        permissions,
-        approvalFacts,
-        manual,
-        Variants.none());
+  /** Begins the contract of an action that changes nothing, and so may always be repeated. */
+  public static <I extends Record, O> ContractBuilder<I, O> read(
+      String name, Class<I> input, Class<O> output) {
+    return new ContractBuilder<>(name, input, output).onlyReads();
   }
 
-  /** The same, but for what constant inputs decide. */
-  public ActionContract<I, O> varied(Variants by) {
-    return new ActionContract<>(
-        name,
-        summary,
-        place,
-        input,
-        output,
-        risk,
-        repeat,
-        timing,
-        inverse,
-        dryRun,
-        permissions,
-        approvalFacts,
-        manual,
-        by);
+  /**
+   * Begins the contract of an action that changes something. The defaults are the cautious ones: it
+   * is irreversible, a person is asked after a lost attempt, and no undo is known. Its times are
+   * {@link Timing#ofChange}.
+   */
+  public static <I extends Record, O> ContractBuilder<I, O> change(
+      String name, Class<I> input, Class<O> output) {
+    return new ContractBuilder<>(name, input, output);
   }
 
   /**
@@ -110,8 +75,7 @@ public record ActionContract<I extends Record, O>(
     if (variants.isEmpty()) {
       return facts(new TreeMap<>(), ContractSchema.of(this));
     }
-    Variants.Found found = variants.find(name, with);
-    return found.wrong().orElseGet(() -> facts(found.variant().orElseThrow()));
+    return variants.choose(this, with);
   }
 
   /**
@@ -135,29 +99,17 @@ public record ActionContract<I extends Record, O>(
 
   /** What the contract says of one of its variants. */
   public ContractFacts facts(Variant variant) {
+    ActionContract<I, O> varied = variant.appliedTo(this);
     ContractSchema base = ContractSchema.of(this);
     Optional<Answer> answer = variant.answer();
     List<ContractSchema.Input> inputs =
-        base.inputs().stream().map(one -> narrowed(one, variant)).toList();
+        base.inputs().stream().map(one -> varied.narrowed(one, variant)).toList();
     ContractSchema schema =
         new ContractSchema(
             inputs,
             answer.map(Answer::type).orElse(base.output()),
             answer.map(Answer::outputs).orElse(base.outputs()));
-    ContractFacts own = facts(variant.when(), schema);
-    return new ContractFacts(
-        name,
-        variant.summary().orElse(summary),
-        variant.when(),
-        variant.risk().orElse(own.risk()),
-        variant.repeat().orElse(own.repeat()),
-        variant.timing().orElse(own.timing()),
-        variant.inverse().orElse(own.inverse()),
-        variant.dryRun().orElse(own.dryRun()),
-        variant.permissions().orElse(own.permissions()),
-        variant.approvalFacts().orElse(own.approvalFacts()),
-        variant.manual().orElse(own.manual()),
-        schema);
+    return varied.facts(variant.when(), schema);
   }
 
   private ContractFacts facts(SortedMap<String, String> constants, ContractSchema schema) {
@@ -184,13 +136,7 @@ public record ActionContract<I extends Record, O>(
     if (one.name().equals(Variant.PARAMS) && variant.params().isPresent()) {
       List<Part> parts = variant.params().get();
       String path = name + "." + String.join(".", variant.when().values()) + "." + one.name();
-      boolean needed = parts.stream().anyMatch(part -> !part.optional());
-      boolean changes = variant.risk().orElse(risk).changes();
-      return one.holding(
-          Part.structure(path, parts),
-          parts.stream().map(part -> part.input(path)).toList(),
-          needed,
-          changes);
+      return one.holding(path, parts, risk.changes());
     }
     return one;
   }

@@ -69,6 +69,23 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     }
 
     Input withWords(List<String> only) {
+      return narrowed(type, preset, target, only, fields);
+    }
+
+    /** With these fields and no others; it has no preset if one of them is required. */
+    Input holding(String path, List<Part> parts, boolean namesTarget) {
+      List<Input> inside = parts.stream().map(part -> part.input(path)).toList();
+      Optional<String> leftOut =
+          parts.stream().allMatch(Part::optional) ? preset : Optional.empty();
+      return narrowed(Part.structure(path, parts), leftOut, namesTarget, words, inside);
+    }
+
+    private Input narrowed(
+        ValueType type,
+        Optional<String> preset,
+        boolean target,
+        List<String> words,
+        List<Input> fields) {
       return new Input(
           name,
           type,
@@ -82,27 +99,8 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
           constant,
           target,
           secret,
-          only,
-          fields);
-    }
-
-    /** With these fields and no others; a target if it names what is changed. */
-    Input holding(ValueType other, List<Input> inside, boolean needed, boolean names) {
-      return new Input(
-          name,
-          other,
-          description,
-          example,
-          min,
-          max,
-          pattern,
-          needed ? Optional.empty() : preset,
-          optional,
-          constant,
-          names,
-          secret,
           words,
-          inside);
+          fields);
     }
   }
 

@@ -45,6 +45,28 @@ public record Timing(
         Duration.ofMinutes(5));
   }
 
+  /**
+   * One change that is answered at once. In a cluster a read after a write sees it, since the API
+   * server reads with a quorum; other systems take a while to show it.
+   */
+  public static Timing ofChange(TargetKind place) {
+    return switch (place) {
+      case CLUSTER -> ofChange(Duration.ofSeconds(5), Duration.ZERO);
+      case ACCOUNT -> ofChange(Duration.ofSeconds(10), Duration.ofSeconds(10));
+      case NONE -> ofChange(Duration.ofSeconds(10), Duration.ofSeconds(5));
+    };
+  }
+
+  /** The same with other limits; an attempt may be silent for as long as one request. */
+  public static Timing ofChange(Duration request, Duration visibility) {
+    return new Timing(request, visibility, Duration.ofSeconds(45), request, Duration.ofMinutes(5));
+  }
+
+  /** The same for an action that takes longer. */
+  public Timing lasting(Duration oneAttempt, Duration allAttempts) {
+    return new Timing(request, visibility, oneAttempt, heartbeat, allAttempts, token);
+  }
+
   /** How long after a lost attempt nothing may be concluded or repeated. */
   public Duration settle() {
     return request.plus(visibility).plus(MARGIN);

@@ -6,108 +6,36 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * What a contract says differently where its constant inputs have these values; what is empty is as
- * the contract says. None ever changes: a method that takes something gives another one.
+ * What a contract says differently where its constant inputs have these values. It is immutable: a
+ * method that takes something returns another variant.
  */
 public final class Variant {
   /** The input whose fields a variant may name. */
-  public static final String PARAMS = "params";
+  static final String PARAMS = "params";
 
-  private SortedMap<String, String> when;
-  private Optional<String> summary = Optional.empty();
-  private Optional<Risk> risk = Optional.empty();
-  private Optional<Repeat> repeat = Optional.empty();
-  private Optional<Timing> timing = Optional.empty();
-  private Optional<Inverse> inverse = Optional.empty();
-  private Optional<Fidelity> dryRun = Optional.empty();
-  private Optional<List<Permission>> permissions = Optional.empty();
-  private Optional<List<String>> approvalFacts = Optional.empty();
-  private Optional<List<String>> manual = Optional.empty();
-  private Optional<Answer> answer = Optional.empty();
-  private Optional<List<Part>> params = Optional.empty();
+  private final SortedMap<String, String> when;
+  private final Consumer<ContractBuilder<?, ?>> differences;
+  private final Optional<Supplier<List<Part>>> params;
+  private final Optional<Supplier<Answer>> answer;
 
-  private Variant(SortedMap<String, String> when) {
+  private Variant(
+      SortedMap<String, String> when,
+      Consumer<ContractBuilder<?, ?>> differences,
+      Optional<Supplier<List<Part>>> params,
+      Optional<Supplier<Answer>> answer) {
     this.when = when;
-  }
-
-  private Variant(Variant other) {
-    when = other.when;
-    summary = other.summary;
-    risk = other.risk;
-    repeat = other.repeat;
-    timing = other.timing;
-    inverse = other.inverse;
-    dryRun = other.dryRun;
-    permissions = other.permissions;
-    approvalFacts = other.approvalFacts;
-    manual = other.manual;
-    answer = other.answer;
-    params = other.params;
+    this.differences = differences;
+    this.params = params;
+    this.answer = answer;
   }
 
   /** Nothing differs yet where this constant input has this value. */
   public static Variant when(String input, String value) {
-    return new Variant(Collections.emptySortedMap()).and(input, value);
-  }
-
-  /** And this one has that value. */
-  public Variant and(String input, String value) {
-    SortedMap<String, String> more = new TreeMap<>(when);
-    more.put(input, value);
-    return with(copy -> copy.when = Collections.unmodifiableSortedMap(more));
-  }
-
-  public Variant summary(String sentence) {
-    return with(copy -> copy.summary = Optional.of(sentence));
-  }
-
-  public Variant risk(Risk other) {
-    return with(copy -> copy.risk = Optional.of(other));
-  }
-
-  public Variant repeat(Repeat other) {
-    return with(copy -> copy.repeat = Optional.of(other));
-  }
-
-  public Variant timing(Timing other) {
-    return with(copy -> copy.timing = Optional.of(other));
-  }
-
-  public Variant inverse(Inverse other) {
-    return with(copy -> copy.inverse = Optional.of(other));
-  }
-
-  public Variant dryRun(Fidelity other) {
-    return with(copy -> copy.dryRun = Optional.of(other));
-  }
-
-  public Variant permissions(Permission... needed) {
-    return with(copy -> copy.permissions = Optional.of(List.of(needed)));
-  }
-
-  public Variant approvalRestsOn(String... facts) {
-    return with(copy -> copy.approvalFacts = Optional.of(List.of(facts)));
-  }
-
-  public Variant manual(String... lines) {
-    return with(copy -> copy.manual = Optional.of(List.of(lines)));
-  }
-
-  public Variant answers(Answer other) {
-    return with(copy -> copy.answer = Optional.of(other));
-  }
-
-  /** Fields of the input {@code params}, in place of anything. */
-  public Variant params(Part... fields) {
-    return with(copy -> copy.params = Optional.of(List.of(fields)));
-  }
-
-  private Variant with(Consumer<Variant> change) {
-    Variant copy = new Variant(this);
-    change.accept(copy);
-    return copy;
+    return new Variant(new TreeMap<>(), _ -> {}, Optional.empty(), Optional.empty())
+        .and(input, value);
   }
 
   /** Constant input → value. */
@@ -115,47 +43,74 @@ public final class Variant {
     return when;
   }
 
-  public Optional<String> summary() {
-    return summary;
+  /** And this one has that value. */
+  public Variant and(String input, String value) {
+    SortedMap<String, String> more = new TreeMap<>(when);
+    more.put(input, value);
+    return new Variant(Collections.unmodifiableSortedMap(more), differences, params, answer);
   }
 
-  public Optional<Risk> risk() {
-    return risk;
+  /** As {@link ActionContract#read}. */
+  public Variant onlyReads() {
+    return with(ContractBuilder::onlyReads);
   }
 
-  public Optional<Repeat> repeat() {
-    return repeat;
+  public Variant summary(String sentence) {
+    return with(contract -> contract.summary(sentence));
   }
 
-  public Optional<Timing> timing() {
-    return timing;
+  public Variant risk(Risk other) {
+    return with(contract -> contract.risk(other));
   }
 
-  public Optional<Inverse> inverse() {
-    return inverse;
+  public Variant repeat(Repeat other) {
+    return with(contract -> contract.repeat(other));
   }
 
-  public Optional<Fidelity> dryRun() {
-    return dryRun;
+  public Variant timing(Timing other) {
+    return with(contract -> contract.timing(other));
   }
 
-  public Optional<List<Permission>> permissions() {
-    return permissions;
+  public Variant inverse(Inverse other) {
+    return with(contract -> contract.inverse(other));
   }
 
-  public Optional<List<String>> approvalFacts() {
-    return approvalFacts;
+  public Variant permissions(Permission... needed) {
+    return with(contract -> contract.permissions(List.of(needed)));
   }
 
-  public Optional<List<String>> manual() {
-    return manual;
+  public Variant approvalRestsOn(String... facts) {
+    return with(contract -> contract.approvalRestsOn(facts));
+  }
+
+  public Variant manual(String... lines) {
+    return with(contract -> contract.manual(lines));
+  }
+
+  public Variant answers(Answer other) {
+    return new Variant(when, differences, params, Optional.of(() -> other));
+  }
+
+  /** The fields of the input {@code params} and the answer, asked for once a call needs them. */
+  public Variant typed(Supplier<List<Part>> takes, Supplier<Answer> answers) {
+    return new Variant(when, differences, Optional.of(takes), Optional.of(answers));
+  }
+
+  private Variant with(Consumer<ContractBuilder<?, ?>> difference) {
+    return new Variant(when, differences.andThen(difference), params, answer);
   }
 
   public Optional<Answer> answer() {
-    return answer;
+    return answer.map(Supplier::get);
   }
 
-  public Optional<List<Part>> params() {
-    return params;
+  Optional<List<Part>> params() {
+    return params.map(Supplier::get);
+  }
+
+  <I extends Record, O> ActionContract<I, O> appliedTo(ActionContract<I, O> contract) {
+    ContractBuilder<I, O> varied = new ContractBuilder<>(contract);
+    differences.accept(varied);
+    return varied.build();
   }
 }

@@ -1,32 +1,26 @@
 package dev.tasuki.catalogue;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * How constant inputs decide what a contract says.
  *
  * @param by the constant inputs that decide, the widest first; empty if none does
- * @param all one for each combination of their values that is known
+ * @param source of {@link #all}; not asked before a runbook names the action
  * @param open what holds where one more input is given; empty if every combination is listed
  */
-public record Variants(List<String> by, List<Variant> all, Optional<Open> open) {
-  private static final Variants NONE = new Variants(List.of(), List.of(), Optional.empty());
+public record Variants(List<String> by, Supplier<List<Variant>> source, Optional<Open> open) {
+  private static final Variants NONE = new Variants(List.of(), List::of, Optional.empty());
 
   public Variants {
     by = List.copyOf(by);
-    all = List.copyOf(all);
-    for (Variant variant : all) {
-      if (!List.copyOf(variant.when().keySet()).equals(by.stream().sorted().toList())) {
-        throw new IllegalArgumentException(
-            "a variant decides by " + variant.when() + ", not " + by);
-      }
-    }
   }
 
   /**
@@ -45,13 +39,31 @@ public record Variants(List<String> by, List<Variant> all, Optional<Open> open) 
     return NONE;
   }
 
-  public static Variants of(List<String> by, List<Variant> all) {
-    return new Variants(by, all, Optional.empty());
+  /** One constant input decides. */
+  public static Variants of(String by, List<Variant> all) {
+    List<Variant> fixed = List.copyOf(all);
+    return of(List.of(by), () -> fixed);
+  }
+
+  public static Variants of(List<String> by, Supplier<List<Variant>> source) {
+    return new Variants(by, source, Optional.empty());
+  }
+
+  /** One for each combination of values that is known. */
+  public List<Variant> all() {
+    List<Variant> all = source.get();
+    Set<String> inputs = Set.copyOf(by);
+    for (Variant variant : all) {
+      if (!variant.when().keySet().equals(inputs)) {
+        throw new IllegalStateException("a variant decides by " + variant.when() + ", not " + by);
+      }
+    }
+    return all;
   }
 
   /** Also for what is not listed. */
   public Variants orElse(Open other) {
-    return new Variants(by, all, Optional.of(other));
+    return new Variants(by, source, Optional.of(other));
   }
 
   public boolean isEmpty() {
@@ -60,7 +72,7 @@ public record Variants(List<String> by, List<Variant> all, Optional<Open> open) 
 
   /** The values that an input may have beside these. */
   List<String> values(String input, SortedMap<String, String> beside) {
-    return all.stream()
+    return all().stream()
         .map(Variant::when)
         .filter(when -> when.entrySet().containsAll(beside.entrySet()))
         .map(when -> when.getOrDefault(input, ""))
@@ -68,48 +80,40 @@ public record Variants(List<String> by, List<Variant> all, Optional<Open> open) 
         .toList();
   }
 
-  /** What was found: a variant, or what is wrong. */
-  record Found(Optional<Variant> variant, Optional<Choice> wrong) {}
-
-  Found find(String action, SortedMap<String, ?> with) {
+  Choice choose(ActionContract<?, ?> contract, SortedMap<String, ?> with) {
+    String action = contract.name();
     SortedMap<String, String> chosen = new TreeMap<>();
     if (open.isPresent() && given(with, open.get().input()).isPresent()) {
-      return open(action, with, open.get());
+      return open(contract, with, open.get());
     }
     for (String input : by) {
       List<String> known = values(input, chosen);
       Optional<String> value = given(with, input);
       if (value.isEmpty()) {
-        return wrong(new Choice.Missing(action, input, known));
+        return new Choice.Missing(action, input, known);
       }
       if (!known.contains(value.get())) {
-        return wrong(
-            new Choice.Unknown(
-                action, input, value.get(), known, beside(chosen), open.map(Open::otherwise)));
+        return new Choice.Unknown(
+            action, input, value.get(), known, beside(chosen), open.map(Open::otherwise));
       }
       chosen.put(input, value.get());
     }
-    return new Found(
-        all.stream().filter(variant -> variant.when().equals(chosen)).findFirst(),
-        Optional.empty());
+    return contract.facts(
+        all().stream().filter(variant -> variant.when().equals(chosen)).findFirst().orElseThrow());
   }
 
-  private Found open(String action, SortedMap<String, ?> with, Open other) {
+  private Choice open(ActionContract<?, ?> contract, SortedMap<String, ?> with, Open other) {
     SortedMap<String, String> chosen = new TreeMap<>();
     List<String> needed = new ArrayList<>(by);
     needed.add(other.input());
     for (String input : needed) {
       Optional<String> value = given(with, input);
       if (value.isEmpty()) {
-        return wrong(new Choice.Missing(action, input, Collections.emptyList()));
+        return new Choice.Missing(contract.name(), input, List.of());
       }
       chosen.put(input, value.get());
     }
-    return new Found(Optional.of(other.variant().apply(chosen)), Optional.empty());
-  }
-
-  private static Found wrong(Choice choice) {
-    return new Found(Optional.empty(), Optional.of(choice));
+    return contract.facts(other.variant().apply(chosen));
   }
 
   private static Optional<String> given(SortedMap<String, ?> with, String input) {

@@ -3,15 +3,12 @@ package dev.tasuki.e2e.matrix;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /** An action of each repeat class, on the ledger. */
@@ -75,19 +72,13 @@ enum Kind {
   }
 
   private ActionContract<Input, Output> contract(String name, String summary, Inverse inverse) {
-    return new ActionContract<>(
-        name,
-        summary,
-        TargetKind.NONE,
-        Input.class,
-        Output.class,
-        Risk.REVERSIBLE,
-        repeat,
-        repeat == Repeat.TOKEN ? TIMING.remembering(Duration.ofMinutes(30)) : TIMING,
-        inverse,
-        Fidelity.NONE,
-        List.of(),
-        List.of(),
-        List.of(summary));
+    return ActionContract.change(name, Input.class, Output.class)
+        .summary(summary)
+        .risk(Risk.REVERSIBLE)
+        .repeat(repeat)
+        .timing(repeat == Repeat.TOKEN ? TIMING.remembering(Duration.ofMinutes(30)) : TIMING)
+        .inverse(inverse)
+        .manual(summary)
+        .build();
   }
 }

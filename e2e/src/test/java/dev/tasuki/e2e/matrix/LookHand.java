@@ -7,12 +7,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -21,20 +16,10 @@ final class LookHand implements ReadingHand<LookHand.Input, LookHand.Output> {
   static final String ACTION = "ledger.look";
 
   static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          ACTION,
-          "Reads whether an entry is in the ledger.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(),
-          List.of(),
-          List.of("Read the ledger."));
+      ActionContract.read(ACTION, Input.class, Output.class)
+          .summary("Reads whether an entry is in the ledger.")
+          .manual("Read the ledger.")
+          .build();
 
   private final LedgerCaller ledger;
 

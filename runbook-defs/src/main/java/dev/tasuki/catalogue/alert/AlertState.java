@@ -3,17 +3,9 @@ package dev.tasuki.catalogue.alert;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,24 +15,14 @@ import java.util.TreeMap;
  */
 public final class AlertState {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "alert.state",
-          "Says whether the alert that started the run, or another, still fires.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("the source of the alert: read")),
-          List.of(),
-          List.of("amtool alert query LABEL=VALUE"));
+      ActionContract.read("alert.state", Input.class, Output.class)
+          .summary("Says whether the alert that started the run, or another, still fires.")
+          .integration("the source of the alert: read")
+          .manual("amtool alert query LABEL=VALUE")
+          .build();
 
   private AlertState() {}
 
-  /** Which alert. */
   public record Input(
       @Describe(
               value =
@@ -54,7 +36,6 @@ public final class AlertState {
     }
   }
 
-  /** How it is. */
   public record Output(
       @Describe(value = "One of them fires.", example = "false") boolean firing,
       @Describe(value = "How many of them fire.", example = "0") long count,

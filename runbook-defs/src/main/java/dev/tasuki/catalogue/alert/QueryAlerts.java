@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.alert;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -20,24 +13,14 @@ import java.util.TreeMap;
 /** {@code alertmanager.query}: the alerts that fire now, oldest first. */
 public final class QueryAlerts {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "alertmanager.query",
-          "Reads the alerts that fire.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("Alertmanager: GET /api/v2/alerts")),
-          List.of(),
-          List.of("amtool alert query LABEL=VALUE"));
+      ActionContract.read("alertmanager.query", Input.class, Output.class)
+          .summary("Reads the alerts that fire.")
+          .integration("Alertmanager: GET /api/v2/alerts")
+          .manual("amtool alert query LABEL=VALUE")
+          .build();
 
   private QueryAlerts() {}
 
-  /** Which alerts. */
   public record Input(
       @Describe(
               value =
@@ -53,7 +36,6 @@ public final class QueryAlerts {
     }
   }
 
-  /** What fires. */
   public record Output(
       @Describe(
               value = "The first 100.",

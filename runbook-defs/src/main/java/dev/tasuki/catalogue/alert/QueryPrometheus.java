@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.alert;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,24 +15,14 @@ import java.util.TreeMap;
  */
 public final class QueryPrometheus {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "prometheus.query",
-          "Evaluates a PromQL expression.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("Prometheus: GET /api/v1/query")),
-          List.of(),
-          List.of("promtool query instant $PROMETHEUS ${input.query}"));
+      ActionContract.read("prometheus.query", Input.class, Output.class)
+          .summary("Evaluates a PromQL expression.")
+          .integration("Prometheus: GET /api/v1/query")
+          .manual("promtool query instant $PROMETHEUS ${input.query}")
+          .build();
 
   private QueryPrometheus() {}
 
-  /** What to evaluate. */
   public record Input(
       @Describe(
               value =
@@ -59,7 +42,6 @@ public final class QueryPrometheus {
     }
   }
 
-  /** What came of it. */
   public record Output(
       @Describe(value = "There is a value.", example = "true") boolean found,
       @Describe(value = "The value of the first series; 0 if there is none.", example = "0.97")

@@ -4,18 +4,13 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,30 +23,19 @@ import java.util.TreeMap;
  */
 public final class Silence {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "alertmanager.silence",
-          "Silences alerts for a while, in the name of the run.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          Inverse.ByAction.of("alertmanager.unsilence", "key"),
-          Fidelity.FULL,
-          List.of(new Permission.Integration("Alertmanager: POST /api/v2/silences")),
-          List.of(),
-          List.of(
-              "amtool silence add --duration=${input.expires} --comment=${input.key} LABEL=VALUE"));
+      ActionContract.change("alertmanager.silence", Input.class, Output.class)
+          .summary("Silences alerts for a while, in the name of the run.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .undoneBy("alertmanager.unsilence", "key")
+          .dryRun(Fidelity.FULL)
+          .integration("Alertmanager: POST /api/v2/silences")
+          .manual(
+              "amtool silence add --duration=${input.expires} --comment=${input.key} LABEL=VALUE")
+          .build();
 
   private Silence() {}
 
-  /** What to silence, and how long. */
   public record Input(
       @Describe(
               value =
@@ -75,7 +59,6 @@ public final class Silence {
     }
   }
 
-  /** What was made. */
   public record Output(
       @Describe(value = "False if it was there already and lasts long enough.", example = "true")
           boolean changed,

@@ -4,16 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code argocd.pause-autosync}: sets {@code syncPolicy.automated.enabled: false}; prune and
@@ -28,29 +22,21 @@ public final class PauseAutosync {
   public static final String UID = "uid";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "argocd.pause-autosync",
-          "Keeps Argo CD from bringing an Application back to what Git says, and notes which run did it.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(5),
-              Duration.ZERO,
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(5),
-              Duration.ofMinutes(5)),
-          Inverse.ByAction.of("argocd.resume-autosync", "application", "namespace"),
-          Fidelity.FULL,
-          List.of(new Permission.Rbac("argoproj.io", "applications", List.of("get", "patch"))),
-          List.of(UID),
-          List.of("argocd app set ${input.application} --sync-policy none"));
+      ActionContract.change("argocd.pause-autosync", Input.class, Output.class)
+          .summary(
+              "Keeps Argo CD from bringing an Application back to what Git says, and notes which run did it.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .undoneBy("argocd.resume-autosync", "application", "namespace")
+          .dryRun(Fidelity.FULL)
+          .rbac("argoproj.io", "applications", "get", "patch")
+          .approvalRestsOn(UID)
+          .manual("argocd app set ${input.application} --sync-policy none")
+          .build();
 
   private PauseAutosync() {}
 
-  /** Which Application. */
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets
@@ -62,7 +48,6 @@ public final class PauseAutosync {
           @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
           String namespace) {}
 
-  /** What was done. */
   public record Output(
       @Describe(
               value =

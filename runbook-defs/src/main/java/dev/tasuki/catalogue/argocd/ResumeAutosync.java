@@ -4,16 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code argocd.resume-autosync}: takes back the pause of this run, and nobody else's. Argo CD then
@@ -21,29 +15,21 @@ import java.util.List;
  */
 public final class ResumeAutosync {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "argocd.resume-autosync",
-          "Lets Argo CD sync an Application again that this run has paused; leaves every other alone.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(5),
-              Duration.ZERO,
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(5),
-              Duration.ofMinutes(5)),
-          Inverse.ByAction.of("argocd.pause-autosync", "application", "namespace"),
-          Fidelity.FULL,
-          List.of(new Permission.Rbac("argoproj.io", "applications", List.of("get", "patch"))),
-          List.of(PauseAutosync.UID),
-          List.of("argocd app set ${input.application} --sync-policy automated"));
+      ActionContract.change("argocd.resume-autosync", Input.class, Output.class)
+          .summary(
+              "Lets Argo CD sync an Application again that this run has paused; leaves every other alone.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .undoneBy("argocd.pause-autosync", "application", "namespace")
+          .dryRun(Fidelity.FULL)
+          .rbac("argoproj.io", "applications", "get", "patch")
+          .approvalRestsOn(PauseAutosync.UID)
+          .manual("argocd app set ${input.application} --sync-policy automated")
+          .build();
 
   private ResumeAutosync() {}
 
-  /** Which Application. */
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets
@@ -55,7 +41,6 @@ public final class ResumeAutosync {
           @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
           String namespace) {}
 
-  /** What was found and done. */
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @Describe(

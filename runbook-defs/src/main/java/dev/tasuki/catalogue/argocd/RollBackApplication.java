@@ -3,15 +3,11 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code argocd.rollback}: brings back what an Application had deployed before, revision and source
@@ -25,26 +21,22 @@ public final class RollBackApplication {
   public static final String REVISION = "revision";
 
   public static final ActionContract<Input, OperationEnd> CONTRACT =
-      new ActionContract<>(
-          "argocd.rollback",
-          "Has Argo CD bring back what an Application had deployed before and waits until it has.",
-          TargetKind.CLUSTER,
-          Input.class,
-          OperationEnd.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Applications.OF_AN_OPERATION,
-          new Inverse.Unknown(),
-          Fidelity.NONE,
-          Applications.PERMISSIONS,
-          List.of(SyncApplication.UID, REVISION, SyncApplication.SOURCE),
-          List.of(
+      ActionContract.change("argocd.rollback", Input.class, OperationEnd.class)
+          .summary(
+              "Has Argo CD bring back what an Application had deployed before and waits until it has.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Applications.OF_AN_OPERATION)
+          .permissions(Applications.PERMISSIONS)
+          .approvalRestsOn(SyncApplication.UID, REVISION, SyncApplication.SOURCE)
+          .manual(
               "argocd app rollback ${input.namespace}/${input.application} ${input.id}"
-                  + " --prune=${input.prune}"));
+                  + " --prune=${input.prune}")
+          .build();
 
   private RollBackApplication() {}
 
-  /** Which Application, and to what. */
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets

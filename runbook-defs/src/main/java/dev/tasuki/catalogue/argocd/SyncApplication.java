@@ -3,12 +3,9 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -36,26 +33,21 @@ public final class SyncApplication {
   public static final String PRUNED = "pruned";
 
   public static final ActionContract<Input, OperationEnd> CONTRACT =
-      new ActionContract<>(
-          "argocd.sync",
-          "Has Argo CD bring an Application to a revision and waits until it has.",
-          TargetKind.CLUSTER,
-          Input.class,
-          OperationEnd.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Applications.OF_AN_OPERATION,
-          new Inverse.Unknown(),
-          Fidelity.NONE,
-          Applications.PERMISSIONS,
-          List.of(UID, SOURCE, PRUNED),
-          List.of(
+      ActionContract.change("argocd.sync", Input.class, OperationEnd.class)
+          .summary("Has Argo CD bring an Application to a revision and waits until it has.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Applications.OF_AN_OPERATION)
+          .permissions(Applications.PERMISSIONS)
+          .approvalRestsOn(UID, SOURCE, PRUNED)
+          .manual(
               "argocd app sync ${input.namespace}/${input.application} --revision=${input.revision}"
-                  + " --prune=${input.prune} --force=${input.force} --dry-run=${input.dryRun}"));
+                  + " --prune=${input.prune} --force=${input.force} --dry-run=${input.dryRun}")
+          .build();
 
   private SyncApplication() {}
 
-  /** Which Application, to what, and how. */
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets

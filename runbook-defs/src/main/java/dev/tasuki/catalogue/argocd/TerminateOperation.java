@@ -3,14 +3,10 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import java.util.List;
 
 /**
  * {@code argocd.terminate}: asks Argo CD to break off the operation that is under way. It only
@@ -24,24 +20,18 @@ public final class TerminateOperation {
   public static final String OPERATION = "operation";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "argocd.terminate",
-          "Asks Argo CD to break off the operation that is under way on an Application.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Applications.OF_ONE_CHANGE,
-          new Inverse.Unknown(),
-          Fidelity.NONE,
-          Applications.PERMISSIONS,
-          List.of(SyncApplication.UID, OPERATION),
-          List.of("argocd app terminate-op ${input.namespace}/${input.application}"));
+      ActionContract.change("argocd.terminate", Input.class, Output.class)
+          .summary("Asks Argo CD to break off the operation that is under way on an Application.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .permissions(Applications.PERMISSIONS)
+          .approvalRestsOn(SyncApplication.UID, OPERATION)
+          .manual("argocd app terminate-op ${input.namespace}/${input.application}")
+          .build();
 
   private TerminateOperation() {}
 
-  /** Which Application. */
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets
@@ -53,7 +43,6 @@ public final class TerminateOperation {
           @Bounds(pattern = Applications.NAMESPACE)
           String namespace) {}
 
-  /** What was found and done. */
   public record Output(
       @Describe(
               value = "False if no operation was under way, or it was being broken off already.",

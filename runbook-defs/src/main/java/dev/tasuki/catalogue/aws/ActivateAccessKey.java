@@ -4,16 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
 /**
  * {@code aws.iam.activate-access-key}: sets the key Active. Whoever has stolen it can use it again.
@@ -23,33 +17,22 @@ public final class ActivateAccessKey {
   public static final String STATUS = "status";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.iam.activate-access-key",
-          "Makes an access key that was deactivated useful again.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          Output.class,
-          Risk.DANGEROUS,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(60),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(10)),
-          Inverse.ByAction.of("aws.iam.deactivate-access-key", "accessKeyId", "user"),
-          Fidelity.PERMISSION_ONLY,
-          List.of(
-              new Permission.Iam("iam:ListAccessKeys"),
-              new Permission.Iam("iam:UpdateAccessKey"),
-              new Permission.Iam("iam:SimulatePrincipalPolicy")),
-          List.of(STATUS),
-          List.of(
-              "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Active"));
+      ActionContract.change("aws.iam.activate-access-key", Input.class, Output.class)
+          .summary("Makes an access key that was deactivated useful again.")
+          .onAccount()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .timing(AwsTimes.OF_SEVERAL_REQUESTS)
+          .undoneBy("aws.iam.deactivate-access-key", "accessKeyId", "user")
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam("iam:ListAccessKeys", "iam:UpdateAccessKey", "iam:SimulatePrincipalPolicy")
+          .approvalRestsOn(STATUS)
+          .manual(
+              "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Active")
+          .build();
 
   private ActivateAccessKey() {}
 
-  /** Which key. */
   public record Input(
       @Describe(value = "Id of the key, which is no secret.", example = "AKIAIOSFODNN7EXAMPLE")
           @Targets
@@ -60,7 +43,6 @@ public final class ActivateAccessKey {
           @Bounds(pattern = "[A-Za-z0-9+=,.@_-]{1,64}")
           String user) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(

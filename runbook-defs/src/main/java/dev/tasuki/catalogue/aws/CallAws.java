@@ -5,12 +5,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.util.Collections;
@@ -32,25 +29,20 @@ public final class CallAws {
   public static final String ACCOUNT = "account";
 
   public static final ActionContract<Input, Object> CONTRACT =
-      new ActionContract<>(
-              "aws.call",
-              "Calls one operation of an AWS service.",
-              TargetKind.ACCOUNT,
-              Input.class,
-              Object.class,
-              Risk.IRREVERSIBLE,
-              Repeat.ASK,
-              Operations.CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.PERMISSION_ONLY,
-              List.of(new Permission.Iam("the operation")),
-              List.of(ACCOUNT),
-              List.of("aws ${input.service} ${input.operation} --cli-input-json PARAMS"))
-          .varied(Variants.of(List.of("service", "operation"), Operations.all()));
+      ActionContract.change("aws.call", Input.class, Object.class)
+          .summary("Calls one operation of an AWS service.")
+          .onAccount()
+          .risk(Risk.IRREVERSIBLE)
+          .repeat(Repeat.ASK)
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam("the operation")
+          .approvalRestsOn(ACCOUNT)
+          .manual("aws ${input.service} ${input.operation} --cli-input-json PARAMS")
+          .variants(Variants.of(List.of("service", "operation"), Operations::all))
+          .build();
 
   private CallAws() {}
 
-  /** What to call. */
   public record Input(
       @Describe(value = "The service, as the AWS CLI calls it.", example = "eks")
           @Constant

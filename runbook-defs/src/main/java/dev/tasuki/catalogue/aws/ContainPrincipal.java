@@ -7,13 +7,9 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -27,31 +23,25 @@ public final class ContainPrincipal {
   public static final String POLICIES = "policies";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.iam.contain-principal",
-          "Forbids everything to an IAM user or role by an inline policy.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          Output.class,
-          Risk.DANGEROUS,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(60),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(10)),
-          Inverse.ByAction.of("aws.iam.release-principal", "principal", "incident").askedFor(),
-          Fidelity.PERMISSION_ONLY,
-          List.of(
-              new Permission.Iam("iam:PutUserPolicy"),
-              new Permission.Iam("iam:PutRolePolicy"),
-              new Permission.Iam("iam:GetUserPolicy"),
-              new Permission.Iam("iam:GetRolePolicy"),
-              new Permission.Iam("iam:SimulatePrincipalPolicy")),
-          List.of(POLICIES),
-          List.of(
-              "aws iam put-role-policy --role-name ROLE --policy-name tasuki-contain-${input.incident} --policy-document file://deny-all.json"));
+      ActionContract.change("aws.iam.contain-principal", Input.class, Output.class)
+          .summary("Forbids everything to an IAM user or role by an inline policy.")
+          .onAccount()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .timing(AwsTimes.OF_SEVERAL_REQUESTS)
+          .inverse(
+              Inverse.ByAction.of("aws.iam.release-principal", "principal", "incident").askedFor())
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam(
+              "iam:PutUserPolicy",
+              "iam:PutRolePolicy",
+              "iam:GetUserPolicy",
+              "iam:GetRolePolicy",
+              "iam:SimulatePrincipalPolicy")
+          .approvalRestsOn(POLICIES)
+          .manual(
+              "aws iam put-role-policy --role-name ROLE --policy-name tasuki-contain-${input.incident} --policy-document file://deny-all.json")
+          .build();
 
   private ContainPrincipal() {}
 
@@ -63,7 +53,6 @@ public final class ContainPrincipal {
     SESSIONS
   }
 
-  /** Whom, and how much. */
   public record Input(
       @Describe(value = "ARN of the user or role.", example = "arn:aws:iam::111122223333:role/api")
           @Targets
@@ -83,7 +72,6 @@ public final class ContainPrincipal {
           @Constant
           Mode mode) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if the policy was there already.", example = "true") boolean changed,
       @Describe(value = "Name of the inline policy.", example = "tasuki-contain-INC-2026-0142")

@@ -5,15 +5,10 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
 /**
  * {@code aws.iam.deactivate-access-key}: sets the key Inactive; never deletes it. {@code
@@ -24,33 +19,23 @@ public final class DeactivateAccessKey {
   public static final String STATUS = "status";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.iam.deactivate-access-key",
-          "Makes an access key of an IAM user useless; it is kept.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(60),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(10)),
-          Inverse.ByAction.of("aws.iam.activate-access-key", "accessKeyId", "user").askedFor(),
-          Fidelity.PERMISSION_ONLY,
-          List.of(
-              new Permission.Iam("iam:ListAccessKeys"),
-              new Permission.Iam("iam:UpdateAccessKey"),
-              new Permission.Iam("iam:SimulatePrincipalPolicy")),
-          List.of(STATUS),
-          List.of(
-              "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Inactive"));
+      ActionContract.change("aws.iam.deactivate-access-key", Input.class, Output.class)
+          .summary("Makes an access key of an IAM user useless; it is kept.")
+          .onAccount()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(AwsTimes.OF_SEVERAL_REQUESTS)
+          .inverse(
+              Inverse.ByAction.of("aws.iam.activate-access-key", "accessKeyId", "user").askedFor())
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam("iam:ListAccessKeys", "iam:UpdateAccessKey", "iam:SimulatePrincipalPolicy")
+          .approvalRestsOn(STATUS)
+          .manual(
+              "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Inactive")
+          .build();
 
   private DeactivateAccessKey() {}
 
-  /** Which key. */
   public record Input(
       @Describe(value = "Id of the key, which is no secret.", example = "AKIAIOSFODNN7EXAMPLE")
           @Targets
@@ -61,7 +46,6 @@ public final class DeactivateAccessKey {
           @Bounds(pattern = "[A-Za-z0-9+=,.@_-]{1,64}")
           String user) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(

@@ -3,13 +3,7 @@ package dev.tasuki.catalogue.aws;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -17,33 +11,17 @@ import java.util.List;
 /** {@code aws.logs.query}: a query that a lost attempt started is left to end by itself. */
 public final class QueryLogs {
   public static final ActionContract<Input, QueryRows> CONTRACT =
-      new ActionContract<>(
-          "aws.logs.query",
-          "Runs a CloudWatch Logs Insights query and waits for its rows.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          QueryRows.class,
-          Risk.READ,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(15),
-              Duration.ZERO,
-              Duration.ofMinutes(10),
-              Duration.ofSeconds(30),
-              Duration.ofMinutes(30)),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Iam("logs:StartQuery"),
-              new Permission.Iam("logs:GetQueryResults"),
-              new Permission.Iam("logs:StopQuery")),
-          List.of(),
-          List.of(
-              "aws logs start-query --log-group-names ${input.logGroups.join(\" \")} --query-string ${input.query}"));
+      ActionContract.read("aws.logs.query", Input.class, QueryRows.class)
+          .summary("Runs a CloudWatch Logs Insights query and waits for its rows.")
+          .onAccount()
+          .timing(Timing.ofRead().lasting(Duration.ofMinutes(10), Duration.ofMinutes(30)))
+          .iam("logs:StartQuery", "logs:GetQueryResults", "logs:StopQuery")
+          .manual(
+              "aws logs start-query --log-group-names ${input.logGroups.join(\" \")} --query-string ${input.query}")
+          .build();
 
   private QueryLogs() {}
 
-  /** What to ask. */
   public record Input(
       @Describe(value = "The log groups.", example = "[ /aws/eks/prod-a/cluster ]")
           @Bounds(min = "1", max = "20")

@@ -3,17 +3,12 @@ package dev.tasuki.catalogue.aws;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code aws.asg.replace-instance}: terminates the instance behind a node through its Auto Scaling
@@ -34,38 +29,30 @@ public final class ReplaceInstance {
   public static final String GROUP = "group";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.asg.replace-instance",
-          "Terminates the instance behind a node through its Auto Scaling group, which starts"
-              + " another one.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(60),
-              Duration.ofSeconds(5),
-              Duration.ofMinutes(10)),
-          new Inverse.Unknown(),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("", "nodes", List.of("get")),
-              new Permission.Iam("autoscaling:DescribeAutoScalingInstances"),
-              new Permission.Iam("autoscaling:TerminateInstanceInAutoScalingGroup"),
-              new Permission.Iam("ec2:DescribeInstances")),
-          List.of(NODE_UID, INSTANCE_ID, GROUP),
-          List.of(
+      ActionContract.change("aws.asg.replace-instance", Input.class, Output.class)
+          .summary(
+              "Terminates the instance behind a node through its Auto Scaling group, which starts"
+                  + " another one.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.PROBE)
+          .timing(
+              Timing.ofChange(Duration.ofSeconds(5), Duration.ofSeconds(5))
+                  .lasting(Duration.ofSeconds(60), Duration.ofMinutes(10)))
+          .rbac("", "nodes", "get")
+          .iam("autoscaling:DescribeAutoScalingInstances")
+          .iam("autoscaling:TerminateInstanceInAutoScalingGroup")
+          .iam("ec2:DescribeInstances")
+          .approvalRestsOn(NODE_UID, INSTANCE_ID, GROUP)
+          .manual(
               "kubectl get node ${input.node} -o jsonpath='{.spec.providerID}'",
               "aws autoscaling terminate-instance-in-auto-scaling-group --instance-id INSTANCE_ID"
                   + " ${input.decrement ? \"--should-decrement-desired-capacity\" :"
-                  + " \"--no-should-decrement-desired-capacity\"}"));
+                  + " \"--no-should-decrement-desired-capacity\"}")
+          .build();
 
   private ReplaceInstance() {}
 
-  /** Which node. */
   public record Input(
       @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
           @Targets
@@ -79,7 +66,6 @@ public final class ReplaceInstance {
           @Preset("false")
           boolean decrement) {}
 
-  /** What was terminated. */
   public record Output(
       @Describe(
               value =

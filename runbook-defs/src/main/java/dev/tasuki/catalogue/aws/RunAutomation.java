@@ -6,22 +6,17 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -34,40 +29,33 @@ public final class RunAutomation {
   public static final String VERSION = "version";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "aws.ssm.run-automation",
-              "Runs an automation of Systems Manager and waits until it has ended.",
-              TargetKind.ACCOUNT,
-              Input.class,
-              Output.class,
-              Risk.DANGEROUS,
-              Repeat.TOKEN,
-              new Timing(
-                  Duration.ofSeconds(10),
-                  Duration.ofSeconds(10),
-                  Duration.ofHours(4),
-                  Duration.ofSeconds(10),
-                  Duration.ofHours(2),
-                  Optional.of(Operations.TOKEN)),
-              new Inverse.Unknown(),
-              Fidelity.PERMISSION_ONLY,
-              List.of(
-                  new Permission.Iam("ssm:StartAutomationExecution"),
-                  new Permission.Iam("ssm:GetAutomationExecution"),
-                  new Permission.Iam("ssm:StopAutomationExecution"),
-                  new Permission.Iam("iam:PassRole")),
-              List.of(VERSION),
-              List.of("aws ssm start-automation-execution --document-name ${input.document}"))
-          .varied(
-              Variants.of(
-                  List.of("document"),
-                  Stream.of(Document.values())
-                      .map(
-                          one ->
-                              Variant.when("document", one.word())
-                                  .risk(one.risk())
-                                  .inverse(one.inverse()))
-                      .toList()));
+      ActionContract.change("aws.ssm.run-automation", Input.class, Output.class)
+          .summary("Runs an automation of Systems Manager and waits until it has ended.")
+          .onAccount()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.TOKEN)
+          .timing(
+              AwsTimes.CHANGE
+                  .lasting(Duration.ofHours(4), Duration.ofHours(2))
+                  .remembering(Operations.TOKEN))
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam(
+              "ssm:StartAutomationExecution",
+              "ssm:GetAutomationExecution",
+              "ssm:StopAutomationExecution",
+              "iam:PassRole")
+          .approvalRestsOn(VERSION)
+          .manual("aws ssm start-automation-execution --document-name ${input.document}")
+          .variants(
+              "document",
+              Stream.of(Document.values())
+                  .map(
+                      one ->
+                          Variant.when("document", one.word())
+                              .risk(one.risk())
+                              .inverse(one.inverse()))
+                  .toList())
+          .build();
 
   private RunAutomation() {}
 
@@ -104,7 +92,6 @@ public final class RunAutomation {
     }
   }
 
-  /** What to run. */
   public record Input(
       @Describe(
               value = "Name of the automation document.",
@@ -129,7 +116,6 @@ public final class RunAutomation {
     }
   }
 
-  /** What came of it. */
   public record Output(
       @Describe(value = "Id of the execution.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")

@@ -5,15 +5,11 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -30,35 +26,26 @@ public final class RunCommand {
   public static final String INSTANCES = "instances";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.ssm.run-command",
-          "Runs a document of Systems Manager on instances.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(10),
-              Duration.ofHours(1),
-              Duration.ofSeconds(10),
-              Duration.ofHours(1)),
-          new Inverse.Unknown(),
-          Fidelity.PERMISSION_ONLY,
-          List.of(
-              new Permission.Iam("ssm:SendCommand"),
-              new Permission.Iam("ssm:GetCommandInvocation"),
-              new Permission.Iam("ssm:ListCommands"),
-              new Permission.Iam("ssm:CancelCommand"),
-              new Permission.Iam("ssm:DescribeInstanceInformation")),
-          List.of(INSTANCES),
-          List.of(
-              "aws ssm send-command --document-name ${input.document} --instance-ids ${input.instanceIds.join(\" \")}"));
+      ActionContract.change("aws.ssm.run-command", Input.class, Output.class)
+          .summary("Runs a document of Systems Manager on instances.")
+          .onAccount()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.PROBE)
+          .timing(AwsTimes.CHANGE.lasting(Duration.ofHours(1), Duration.ofHours(1)))
+          .dryRun(Fidelity.PERMISSION_ONLY)
+          .iam(
+              "ssm:SendCommand",
+              "ssm:GetCommandInvocation",
+              "ssm:ListCommands",
+              "ssm:CancelCommand",
+              "ssm:DescribeInstanceInformation")
+          .approvalRestsOn(INSTANCES)
+          .manual(
+              "aws ssm send-command --document-name ${input.document} --instance-ids ${input.instanceIds.join(\" \")}")
+          .build();
 
   private RunCommand() {}
 
-  /** What to run, and where. */
   public record Input(
       @Describe(
               value = "Name of the document; tasuki.yml says which are allowed.",
@@ -85,7 +72,6 @@ public final class RunCommand {
     }
   }
 
-  /** What came of it. */
   public record Output(
       @Describe(value = "Id of the command.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")

@@ -3,17 +3,10 @@ package dev.tasuki.catalogue.aws;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code aws.support.case}: there is no token; a line in the case names the key, by which a
@@ -24,33 +17,22 @@ public final class SupportCase {
   public static final String OPEN = "open";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "aws.support.case",
-          "Opens a case with AWS Support, or finds the one that was opened under this key.",
-          TargetKind.ACCOUNT,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(60),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(10)),
-          new Inverse.NotNeeded("A case stays; its closing is part of the work."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Iam("support:CreateCase"),
-              new Permission.Iam("support:DescribeCases"),
-              new Permission.Iam("support:DescribeSeverityLevels")),
-          List.of(OPEN),
-          List.of(
-              "aws support create-case --subject ${input.subject} --severity-code ${input.severity} --communication-body BODY"));
+      ActionContract.change("aws.support.case", Input.class, Output.class)
+          .summary(
+              "Opens a case with AWS Support, or finds the one that was opened under this key.")
+          .onAccount()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .timing(AwsTimes.OF_SEVERAL_REQUESTS)
+          .needsNoUndo("A case stays; its closing is part of the work.")
+          .iam("support:CreateCase", "support:DescribeCases", "support:DescribeSeverityLevels")
+          .approvalRestsOn(OPEN)
+          .manual(
+              "aws support create-case --subject ${input.subject} --severity-code ${input.severity} --communication-body BODY")
+          .build();
 
   private SupportCase() {}
 
-  /** What it says. */
   public record Input(
       @Describe(value = "Names what it is about: one case for each key.", example = "INC-2026-0142")
           @Targets
@@ -73,7 +55,6 @@ public final class SupportCase {
           @Bounds(min = "1", max = "8000")
           String body) {}
 
-  /** The case. */
   public record Output(
       @Describe(value = "False if there was one of this key.", example = "true") boolean changed,
       @Describe(value = "Its id.", example = "case-111122223333-muen-2026-c4c1d2bf33c5cf47")

@@ -3,9 +3,6 @@ package dev.tasuki.catalogue.certmanager;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -13,7 +10,6 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code certmanager.renew}: asks cert-manager for a new certificate now, as {@code cmctl renew}
@@ -34,31 +30,24 @@ public final class RenewCertificate {
   public static final String ISSUES = "issues";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "certmanager.renew",
-          "Asks cert-manager for a new certificate before the old one ends and waits for it.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(5),
-              Duration.ZERO,
-              Duration.ofMinutes(75),
-              Duration.ofSeconds(5),
-              Duration.ofMinutes(90)),
-          new Inverse.NotNeeded("What was issued before stays valid until its own end."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("cert-manager.io", "certificates", List.of("get", "patch")),
-              new Permission.Rbac("cert-manager.io", "certificates/status", List.of("patch"))),
-          List.of(UID, ISSUES),
-          List.of("cmctl renew --namespace=${input.namespace} ${input.certificate}"));
+      ActionContract.change("certmanager.renew", Input.class, Output.class)
+          .summary(
+              "Asks cert-manager for a new certificate before the old one ends and waits for it.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(
+              Timing.ofChange(TargetKind.CLUSTER)
+                  .lasting(Duration.ofMinutes(75), Duration.ofMinutes(90)))
+          .needsNoUndo("What was issued before stays valid until its own end.")
+          .rbac("cert-manager.io", "certificates", "get", "patch")
+          .rbac("cert-manager.io", "certificates/status", "patch")
+          .approvalRestsOn(UID, ISSUES)
+          .manual("cmctl renew --namespace=${input.namespace} ${input.certificate}")
+          .build();
 
   private RenewCertificate() {}
 
-  /** Which Certificate. */
   public record Input(
       @Describe(value = "Name of the Certificate.", example = "shop-tls")
           @Targets
@@ -73,7 +62,6 @@ public final class RenewCertificate {
           @Bounds(min = "5s", max = "1h")
           Duration within) {}
 
-  /** What was issued. */
   public record Output(
       @Describe(
               value = "False if somebody else had asked for it already; it was waited for then.",

@@ -5,11 +5,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
@@ -21,25 +19,22 @@ import java.util.List;
  */
 public final class HelmHistory {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "helm.history",
-          "Reads the last revisions of a Helm release by a Job.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.TEMPORARY,
-          Repeat.SAFE,
-          RunJob.CONTRACT.timing(),
-          new Inverse.NotNeeded("The Job has ended and is deleted after a week."),
-          Fidelity.FULL,
-          RunJob.CONTRACT.permissions(),
-          RunJob.CONTRACT.approvalFacts(),
-          List.of(
-              "helm history ${input.release} --namespace ${input.releaseNamespace} --max 20 --output json"));
+      ActionContract.change("helm.history", Input.class, Output.class)
+          .summary("Reads the last revisions of a Helm release by a Job.")
+          .onCluster()
+          .risk(Risk.TEMPORARY)
+          .repeat(Repeat.SAFE)
+          .timing(RunJob.CONTRACT.timing())
+          .needsNoUndo("The Job has ended and is deleted after a week.")
+          .dryRun(Fidelity.FULL)
+          .permissions(RunJob.CONTRACT.permissions())
+          .approvalRestsOn(RunJob.CONTRACT.approvalFacts())
+          .manual(
+              "helm history ${input.release} --namespace ${input.releaseNamespace} --max 20 --output json")
+          .build();
 
   private HelmHistory() {}
 
-  /** Of which release, and who reads it. */
   public record Input(
       @Describe(
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
@@ -67,7 +62,6 @@ public final class HelmHistory {
           @Bounds(min = "10s", max = "30m")
           Duration within) {}
 
-  /** What there was. */
   public record Output(
       @Describe(value = "helm ended well, and its answer could be read.", example = "true")
           boolean ok,

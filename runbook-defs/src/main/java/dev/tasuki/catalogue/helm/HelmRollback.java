@@ -5,16 +5,13 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code helm.rollback}: {@code helm rollback --wait} to a revision, by a Job that runs once
@@ -23,25 +20,21 @@ import java.util.List;
  */
 public final class HelmRollback {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "helm.rollback",
-          "Rolls a Helm release back to a revision by a Job, and waits until it is there.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          RunJob.CONTRACT.timing(),
-          new Inverse.Unknown(),
-          Fidelity.FULL,
-          RunJob.CONTRACT.permissions(),
-          RunJob.CONTRACT.approvalFacts(),
-          List.of(
-              "helm rollback ${input.release} ${input.revision} --namespace ${input.releaseNamespace} --wait --timeout ${input.within}"));
+      ActionContract.change("helm.rollback", Input.class, Output.class)
+          .summary("Rolls a Helm release back to a revision by a Job, and waits until it is there.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(RunJob.CONTRACT.timing())
+          .dryRun(Fidelity.FULL)
+          .permissions(RunJob.CONTRACT.permissions())
+          .approvalRestsOn(RunJob.CONTRACT.approvalFacts())
+          .manual(
+              "helm rollback ${input.release} ${input.revision} --namespace ${input.releaseNamespace} --wait --timeout ${input.within}")
+          .build();
 
   private HelmRollback() {}
 
-  /** Which release, to what, and who does it. */
   public record Input(
       @Describe(
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
@@ -73,7 +66,6 @@ public final class HelmRollback {
           @Bounds(min = "30s", max = "2h")
           Duration within) {}
 
-  /** How it ended. */
   public record Output(
       @Describe(
               value = "helm ended well: the release is at that revision's state.",

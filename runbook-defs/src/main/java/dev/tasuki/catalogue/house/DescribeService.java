@@ -3,13 +3,6 @@ package dev.tasuki.catalogue.house;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 
 /**
@@ -18,30 +11,20 @@ import java.util.List;
  */
 public final class DescribeService {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "service.describe",
-          "Reads what the service catalogue knows of a service, and whom its trouble reaches.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("service catalogue: read")),
-          List.of(),
-          List.of("Look up ${input.name} in the service catalogue"));
+      ActionContract.read("service.describe", Input.class, Output.class)
+          .summary(
+              "Reads what the service catalogue knows of a service, and whom its trouble reaches.")
+          .integration("service catalogue: read")
+          .manual("Look up ${input.name} in the service catalogue")
+          .build();
 
   private DescribeService() {}
 
-  /** Which service. */
   public record Input(
       @Describe(value = "Its name in the catalogue.", example = "checkout")
           @Bounds(min = "1", max = "253")
           String name) {}
 
-  /** What is known. */
   public record Output(
       @Describe(value = "The catalogue knows it.", example = "true") boolean found,
       @Describe(value = "The group that owns it; empty for none.", example = "@payments")

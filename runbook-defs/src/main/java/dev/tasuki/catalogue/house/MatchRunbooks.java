@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.house;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 
 /**
@@ -19,24 +12,14 @@ import java.util.List;
  */
 public final class MatchRunbooks {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "runbook.match",
-          "Ranks the runbooks that fit what is known of an incident.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("Tasuki: the loaded runbooks")),
-          List.of(),
-          List.of("tasuki runbooks"));
+      ActionContract.read("runbook.match", Input.class, Output.class)
+          .summary("Ranks the runbooks that fit what is known of an incident.")
+          .integration("Tasuki: the loaded runbooks")
+          .manual("tasuki runbooks")
+          .build();
 
   private MatchRunbooks() {}
 
-  /** What is known. */
   public record Input(
       @Describe(value = "Names of alerts that fire.", example = "[ KubeNodeNotReady ]")
           @Preset("[]")

@@ -3,13 +3,6 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 
 /**
@@ -20,26 +13,15 @@ import java.util.List;
  */
 public final class AccessReview {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.access-review",
-          "Asks whether Tasuki may do things in a cluster.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac(
-                  "authorization.k8s.io", "selfsubjectaccessreviews", List.of("create"))),
-          List.of(),
-          List.of("kubectl auth can-i --list"));
+      ActionContract.read("kubernetes.access-review", Input.class, Output.class)
+          .summary("Asks whether Tasuki may do things in a cluster.")
+          .onCluster()
+          .rbac("authorization.k8s.io", "selfsubjectaccessreviews", "create")
+          .manual("kubectl auth can-i --list")
+          .build();
 
   private AccessReview() {}
 
-  /** What to ask. */
   public record Input(
       @Describe(
               value =
@@ -52,7 +34,6 @@ public final class AccessReview {
     }
   }
 
-  /** What was said. */
   public record Output(
       @Describe(value = "All that was asked is allowed.", example = "true") boolean allowed,
       @Describe(value = "What is not.", example = "[ create pods/eviction ]") @Bounds(max = "50")

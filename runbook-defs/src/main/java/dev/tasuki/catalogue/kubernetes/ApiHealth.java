@@ -4,14 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 
 /**
@@ -20,23 +13,14 @@ import java.util.List;
  */
 public final class ApiHealth {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.health",
-          "Asks a cluster's API server how it is.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("", "/livez", List.of("get")),
-              new Permission.Rbac("", "/readyz", List.of("get")),
-              new Permission.Rbac("", "/version", List.of("get"))),
-          List.of(),
-          List.of("kubectl get --raw '/${input.endpoint}?verbose'"));
+      ActionContract.read("kubernetes.health", Input.class, Output.class)
+          .summary("Asks a cluster's API server how it is.")
+          .onCluster()
+          .rbac("", "/livez", "get")
+          .rbac("", "/readyz", "get")
+          .rbac("", "/version", "get")
+          .manual("kubectl get --raw '/${input.endpoint}?verbose'")
+          .build();
 
   private ApiHealth() {}
 
@@ -48,12 +32,10 @@ public final class ApiHealth {
     LIVEZ
   }
 
-  /** What to ask. */
   public record Input(
       @Describe(value = "Which of its health endpoints.", example = "readyz") @Preset("readyz")
           Endpoint endpoint) {}
 
-  /** How it is. */
   public record Output(
       @Describe(value = "It answered, and all checks passed.", example = "true") boolean ok,
       @Describe(value = "It answered.", example = "true") boolean reachable,

@@ -5,12 +5,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
@@ -36,27 +33,20 @@ public final class ApplyObject {
   public static final String TAKEN_OVER = "takenOver";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.apply",
-              "Makes one object be as a manifest says, by server-side apply.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DANGEROUS,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
-              List.of(new Permission.Rbac("*", "*", List.of("get", "create", "patch"))),
-              List.of(UID, FIELDS, TAKEN_OVER),
-              List.of("kubectl apply --server-side --field-manager=tasuki -f MANIFEST"))
-          .varied(
-              Variants.of(List.of("kind"), Kinds.changes("apply"))
-                  .orElse(Kinds.customChange("apply")));
+      ActionContract.change("kubernetes.apply", Input.class, Output.class)
+          .summary("Makes one object be as a manifest says, by server-side apply.")
+          .onCluster()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .rbac("*", "*", "get", "create", "patch")
+          .approvalRestsOn(UID, FIELDS, TAKEN_OVER)
+          .manual("kubectl apply --server-side --field-manager=tasuki -f MANIFEST")
+          .variants(Variants.of("kind", Kinds.changes("apply")).orElse(Kinds.customChange("apply")))
+          .build();
 
   private ApplyObject() {}
 
-  /** Which object, and how it shall be. */
   public record Input(
       @Describe(
               value = "The kind of object; that of a custom resource together with `apiVersion`.",
@@ -98,7 +88,6 @@ public final class ApplyObject {
     }
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "There was none before.", example = "true") boolean created,

@@ -3,16 +3,9 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * {@code kubernetes.cordon}: no new pods on a node. The node is marked as cordoned by this run; one
@@ -29,28 +22,18 @@ public final class CordonNode {
   public static final String NODE_UID = "nodeUid";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.cordon",
-          "Marks a node as unschedulable and notes which run did it.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          Times.OF_ONE_CHANGE,
-          new Inverse.ByAction("kubernetes.uncordon", sameNode()),
-          Fidelity.NONE,
-          List.of(new Permission.Rbac("", "nodes", List.of("get", "patch"))),
-          List.of(NODE_UID),
-          List.of("kubectl cordon ${input.node}"));
+      ActionContract.change("kubernetes.cordon", Input.class, Output.class)
+          .summary("Marks a node as unschedulable and notes which run did it.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .undoneBy("kubernetes.uncordon", "node")
+          .rbac("", "nodes", "get", "patch")
+          .approvalRestsOn(NODE_UID)
+          .manual("kubectl cordon ${input.node}")
+          .build();
 
   private CordonNode() {}
-
-  private static SortedMap<String, String> sameNode() {
-    SortedMap<String, String> with = new TreeMap<>();
-    with.put("node", "node");
-    return with;
-  }
 
   /** Which node. */
   public record Input(
@@ -59,7 +42,6 @@ public final class CordonNode {
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 
-  /** What was found and done. */
   public record Output(
       @Describe(
               value =

@@ -5,12 +5,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -31,30 +28,25 @@ public final class DebugPod {
   public static final String IMAGE = "image";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.debug",
-          "Puts an allowed container for debugging into a pod that runs.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Times.OF_ONE_CHANGE,
-          new Inverse.NotNeeded(
-              "Kubernetes cannot take it out again: it ends with its program and goes with its pod."),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("", "pods", List.of("get")),
-              new Permission.Rbac("", "pods/ephemeralcontainers", List.of("patch"))),
-          List.of(UID, IMAGE),
-          List.of(
+      ActionContract.change("kubernetes.debug", Input.class, Output.class)
+          .summary("Puts an allowed container for debugging into a pod that runs.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo(
+              "Kubernetes cannot take it out again: it ends with its program and goes with its pod.")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "pods", "get")
+          .rbac("", "pods/ephemeralcontainers", "patch")
+          .approvalRestsOn(UID, IMAGE)
+          .manual(
               "kubectl debug ${input.pod} --namespace=${input.namespace} --image=${input.image}"
                   + " --target=${input.container} --profile=restricted --"
-                  + " ${input.args.join(\" \")}"));
+                  + " ${input.args.join(\" \")}")
+          .build();
 
   private DebugPod() {}
 
-  /** Into which pod, and what. */
   public record Input(
       @Describe(
               value =
@@ -90,7 +82,6 @@ public final class DebugPod {
     }
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if a lost attempt of this step had done it.", example = "true")
           boolean changed,

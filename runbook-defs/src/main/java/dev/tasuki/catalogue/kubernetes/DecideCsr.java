@@ -5,15 +5,11 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.util.List;
 
 /**
@@ -54,40 +50,33 @@ public final class DecideCsr {
   private static final String GROUP = "certificates.k8s.io";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.csr-decide",
-              "Approves or denies a request for a certificate of the cluster.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DANGEROUS,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.NotNeeded(
-                  "It cannot be taken back: a certificate is valid until its end, and who was denied"
-                      + " asks anew."),
-              Fidelity.FULL,
+      ActionContract.change("kubernetes.csr-decide", Input.class, Output.class)
+          .summary("Approves or denies a request for a certificate of the cluster.")
+          .onCluster()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo(
+              "It cannot be taken back: a certificate is valid until its end, and who was denied"
+                  + " asks anew.")
+          .dryRun(Fidelity.FULL)
+          .rbac(GROUP, "certificatesigningrequests", "get")
+          .rbac(GROUP, "certificatesigningrequests/approval", "patch")
+          .rbac(GROUP, "signers", "approve")
+          .approvalRestsOn(
+              UID, ASKS, SUBJECT, ALTERNATIVE_NAMES, KEY, CERTIFICATE_AUTHORITY, EXTENSIONS)
+          .manual(
+              "kubectl get csr ${input.request} -o jsonpath={.spec.request} | base64 -d |"
+                  + " openssl req -noout -text -verify",
+              "kubectl certificate ${input.decision} ${input.request}")
+          .variants(
+              "decision",
               List.of(
-                  new Permission.Rbac(GROUP, "certificatesigningrequests", List.of("get")),
-                  new Permission.Rbac(
-                      GROUP, "certificatesigningrequests/approval", List.of("patch")),
-                  new Permission.Rbac(GROUP, "signers", List.of("approve"))),
-              List.of(
-                  UID, ASKS, SUBJECT, ALTERNATIVE_NAMES, KEY, CERTIFICATE_AUTHORITY, EXTENSIONS),
-              List.of(
-                  "kubectl get csr ${input.request} -o jsonpath={.spec.request} | base64 -d |"
-                      + " openssl req -noout -text -verify",
-                  "kubectl certificate ${input.decision} ${input.request}"))
-          .varied(
-              Variants.of(
-                  List.of("decision"),
-                  List.of(
-                      Variant.when("decision", "approve"),
-                      Variant.when("decision", "deny").risk(Risk.DISRUPTIVE))));
+                  Variant.when("decision", "approve"),
+                  Variant.when("decision", "deny").risk(Risk.DISRUPTIVE)))
+          .build();
 
   private DecideCsr() {}
 
-  /** Which request, and what it has to be. */
   public record Input(
       @Describe(value = "Name of the CertificateSigningRequest.", example = "csr-8vnps")
           @Targets
@@ -117,7 +106,6 @@ public final class DecideCsr {
     }
   }
 
-  /** What was decided. */
   public record Output(
       @Describe(value = "False if it was decided so already, by somebody else.", example = "true")
           boolean changed,

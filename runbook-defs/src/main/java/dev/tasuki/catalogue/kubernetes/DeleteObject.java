@@ -6,12 +6,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
@@ -33,27 +30,22 @@ public final class DeleteObject {
   public static final String FINALIZERS = "finalizers";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.delete",
-              "Deletes one object and waits until it is gone.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.IRREVERSIBLE,
-              Repeat.SAFE,
-              Times.OF_DELETION,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
-              List.of(new Permission.Rbac("*", "*", List.of("get", "delete"))),
-              List.of(UID, FINALIZERS),
-              List.of("kubectl delete ${input.kind} ${input.name} --namespace=${input.namespace}"))
-          .varied(
-              Variants.of(List.of("kind"), Kinds.changes("delete"))
-                  .orElse(Kinds.customChange("delete")));
+      ActionContract.change("kubernetes.delete", Input.class, Output.class)
+          .summary("Deletes one object and waits until it is gone.")
+          .onCluster()
+          .risk(Risk.IRREVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_DELETION)
+          .dryRun(Fidelity.FULL)
+          .rbac("*", "*", "get", "delete")
+          .approvalRestsOn(UID, FINALIZERS)
+          .manual("kubectl delete ${input.kind} ${input.name} --namespace=${input.namespace}")
+          .variants(
+              Variants.of("kind", Kinds.changes("delete")).orElse(Kinds.customChange("delete")))
+          .build();
 
   private DeleteObject() {}
 
-  /** Which object. */
   public record Input(
       @Describe(
               value = "The kind of object; that of a custom resource together with `apiVersion`.",
@@ -123,7 +115,6 @@ public final class DeleteObject {
     ORPHAN
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was gone already.", example = "true") boolean changed,
       @Describe(

@@ -3,14 +3,10 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -39,32 +35,27 @@ public final class DrainNode {
   public static final String LOCAL_DATA_LOST = "localDataLost";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.drain-node",
-          "Evicts the pods of a node within their disruption budgets and waits until they are"
-              + " gone.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Times.OF_DRAIN,
-          new Inverse.Unknown(),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("", "nodes", List.of("get")),
-              new Permission.Rbac("", "pods", List.of("get", "list")),
-              new Permission.Rbac("", "pods/eviction", List.of("create")),
-              new Permission.Rbac("apps", "daemonsets", List.of("get")),
-              new Permission.Rbac("policy", "poddisruptionbudgets", List.of("list"))),
-          List.of(CordonNode.NODE_UID, LOST_FOR_GOOD, LOCAL_DATA_LOST),
-          List.of(
+      ActionContract.change("kubernetes.drain-node", Input.class, Output.class)
+          .summary(
+              "Evicts the pods of a node within their disruption budgets and waits until they are"
+                  + " gone.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_DRAIN)
+          .rbac("", "nodes", "get")
+          .rbac("", "pods", "get", "list")
+          .rbac("", "pods/eviction", "create")
+          .rbac("apps", "daemonsets", "get")
+          .rbac("policy", "poddisruptionbudgets", "list")
+          .approvalRestsOn(CordonNode.NODE_UID, LOST_FOR_GOOD, LOCAL_DATA_LOST)
+          .manual(
               "kubectl drain ${input.node} --ignore-daemonsets"
-                  + " --delete-emptydir-data=${input.deleteEmptyDir} --force=${input.force}"));
+                  + " --delete-emptydir-data=${input.deleteEmptyDir} --force=${input.force}")
+          .build();
 
   private DrainNode() {}
 
-  /** Which node, and how. */
   public record Input(
       @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
           @Targets

@@ -3,13 +3,6 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 
 /**
@@ -19,34 +12,23 @@ import java.util.List;
  */
 public final class DrainPlan {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.drain-plan",
-          "Says what draining a node would do to each of its pods.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("", "nodes", List.of("get")),
-              new Permission.Rbac("", "pods", List.of("get", "list")),
-              new Permission.Rbac("apps", "daemonsets", List.of("get")),
-              new Permission.Rbac("policy", "poddisruptionbudgets", List.of("list"))),
-          List.of(),
-          List.of("kubectl drain ${input.node} --ignore-daemonsets --dry-run=server"));
+      ActionContract.read("kubernetes.drain-plan", Input.class, Output.class)
+          .summary("Says what draining a node would do to each of its pods.")
+          .onCluster()
+          .rbac("", "nodes", "get")
+          .rbac("", "pods", "get", "list")
+          .rbac("apps", "daemonsets", "get")
+          .rbac("policy", "poddisruptionbudgets", "list")
+          .manual("kubectl drain ${input.node} --ignore-daemonsets --dry-run=server")
+          .build();
 
   private DrainPlan() {}
 
-  /** Which node. */
   public record Input(
       @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 
-  /** What would happen. */
   public record Output(
       @Describe(
               value = "Pods that would be evicted, as namespace/name.",

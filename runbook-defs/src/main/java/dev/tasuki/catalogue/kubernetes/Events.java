@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,25 +14,16 @@ import java.util.List;
  */
 public final class Events {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.events",
-          "Reads what a cluster has reported lately, the newest first.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Rbac("", "events", List.of("list"))),
-          List.of(),
-          List.of(
-              "kubectl events ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --types=${input.warnings ? \"Warning\" : \"Normal,Warning\"}"));
+      ActionContract.read("kubernetes.events", Input.class, Output.class)
+          .summary("Reads what a cluster has reported lately, the newest first.")
+          .onCluster()
+          .rbac("", "events", "list")
+          .manual(
+              "kubectl events ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --types=${input.warnings ? \"Warning\" : \"Normal,Warning\"}")
+          .build();
 
   private Events() {}
 
-  /** Which events. */
   public record Input(
       @Describe(value = "Only of this namespace; empty for all.", example = "shop")
           @Preset("")
@@ -61,7 +45,6 @@ public final class Events {
           @Bounds(min = "1m", max = "7d")
           Duration since) {}
 
-  /** What was reported. */
   public record Output(
       @Describe(
               value = "The newest first; the first 100, as far as they fit into 16 KiB.",

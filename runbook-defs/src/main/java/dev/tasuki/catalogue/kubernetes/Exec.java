@@ -4,17 +4,12 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
 import java.util.List;
 
@@ -43,35 +38,27 @@ public final class Exec {
   public static final String SAFE = "safe";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.exec",
-              "Runs an allowed command in a container.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DISRUPTIVE,
-              Repeat.ASK,
-              Times.OF_EXEC,
-              new Inverse.Unknown(),
-              Fidelity.NONE,
+      ActionContract.change("kubernetes.exec", Input.class, Output.class)
+          .summary("Runs an allowed command in a container.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.ASK)
+          .timing(Times.OF_EXEC)
+          .rbac("", "pods", "get")
+          .rbac("", "pods/exec", "create", "get")
+          .approvalRestsOn(UID, ARGV)
+          .manual(
+              "kubectl exec ${input.pod} --namespace=${input.namespace}"
+                  + " --container=${input.container} -- ${input.command}"
+                  + " ${input.args.join(\" \")}")
+          .variants(
+              "again",
               List.of(
-                  new Permission.Rbac("", "pods", List.of("get")),
-                  new Permission.Rbac("", "pods/exec", List.of("create", "get"))),
-              List.of(UID, ARGV),
-              List.of(
-                  "kubectl exec ${input.pod} --namespace=${input.namespace}"
-                      + " --container=${input.container} -- ${input.command}"
-                      + " ${input.args.join(\" \")}"))
-          .varied(
-              Variants.of(
-                  List.of("again"),
-                  List.of(
-                      Variant.when("again", NEVER),
-                      Variant.when("again", SAFE).repeat(Repeat.SAFE))));
+                  Variant.when("again", NEVER), Variant.when("again", SAFE).repeat(Repeat.SAFE)))
+          .build();
 
   private Exec() {}
 
-  /** What to run, and where. */
   public record Input(
       @Describe(
               value = "Name of the command; `pods.commands` in tasuki.yml says which are allowed.",
@@ -115,7 +102,6 @@ public final class Exec {
     }
   }
 
-  /** How it ended. */
   public record Output(
       @Describe(value = "It ended with exit code 0.", example = "true")
           @SaysWhatIsLeft("the command may have failed")

@@ -4,11 +4,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -24,27 +21,21 @@ public final class ForceDeletePod {
   public static final String UID = "uid";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.force-delete-pod",
-          "Forgets a pod without waiting for its node to say that it has ended.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.IRREVERSIBLE,
-          Repeat.SAFE,
-          Times.OF_ONE_CHANGE,
-          new Inverse.Unknown(),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("", "pods", List.of("get", "delete")),
-              new Permission.Rbac("", "nodes", List.of("get"))),
-          List.of(UID, CordonNode.NODE_UID),
-          List.of(
-              "kubectl delete pod ${input.pod} --namespace=${input.namespace} --force --grace-period=0"));
+      ActionContract.change("kubernetes.force-delete-pod", Input.class, Output.class)
+          .summary("Forgets a pod without waiting for its node to say that it has ended.")
+          .onCluster()
+          .risk(Risk.IRREVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .rbac("", "pods", "get", "delete")
+          .rbac("", "nodes", "get")
+          .approvalRestsOn(UID, CordonNode.NODE_UID)
+          .manual(
+              "kubectl delete pod ${input.pod} --namespace=${input.namespace} --force --grace-period=0")
+          .build();
 
   private ForceDeletePod() {}
 
-  /** Which pod. */
   public record Input(
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
@@ -57,7 +48,6 @@ public final class ForceDeletePod {
           @Bounds(min = "1", max = "64")
           String uid) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was gone already.", example = "true") boolean changed,
       @Describe(value = "The node it was bound to.", example = "ip-10-0-1-17.ec2.internal")

@@ -4,14 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import java.util.List;
@@ -19,28 +12,17 @@ import java.util.List;
 /** {@code kubernetes.list}: all objects of a kind, by name. */
 public final class ListObjects {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.list",
-              "Reads all objects of a kind, ordered by namespace and name.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.READ,
-              Repeat.SAFE,
-              Timing.ofRead(),
-              new Inverse.NotNeeded("It changes nothing."),
-              Fidelity.NONE,
-              List.of(new Permission.Rbac("*", "*", List.of("list"))),
-              List.of(),
-              List.of(
-                  "kubectl get ${input.kind} ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --selector=${input.selector} --field-selector=${input.fields}"))
-          .varied(
-              Variants.of(List.of("kind"), Kinds.variants("list", true))
-                  .orElse(Kinds.custom("list")));
+      ActionContract.read("kubernetes.list", Input.class, Output.class)
+          .summary("Reads all objects of a kind, ordered by namespace and name.")
+          .onCluster()
+          .rbac("*", "*", "list")
+          .manual(
+              "kubectl get ${input.kind} ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --selector=${input.selector} --field-selector=${input.fields}")
+          .variants(Variants.of("kind", Kinds.variants("list", true)).orElse(Kinds.custom("list")))
+          .build();
 
   private ListObjects() {}
 
-  /** What to read. */
   public record Input(
       @Describe(
               value = "The kind of object; that of a custom resource together with `apiVersion`.",
@@ -105,7 +87,6 @@ public final class ListObjects {
     }
   }
 
-  /** What was read. */
   public record Output(
       @Describe(
               value =

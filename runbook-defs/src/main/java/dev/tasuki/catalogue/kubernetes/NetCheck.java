@@ -5,12 +5,9 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -31,30 +28,26 @@ public final class NetCheck {
   public static final String TARGETS = "targets";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.netcheck",
-          "Sees from within a namespace which names resolve and which addresses answer.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.TEMPORARY,
-          Repeat.SAFE,
-          Times.OF_CHECK,
-          new Inverse.NotNeeded("Its Job only asks, and goes by itself."),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("batch", "jobs", List.of("create", "get")),
-              new Permission.Rbac("", "pods", List.of("list")),
-              new Permission.Rbac("", "pods/log", List.of("get"))),
-          List.of(IMAGE, TARGETS),
-          List.of(
+      ActionContract.change("kubernetes.netcheck", Input.class, Output.class)
+          .summary("Sees from within a namespace which names resolve and which addresses answer.")
+          .onCluster()
+          .risk(Risk.TEMPORARY)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_CHECK)
+          .needsNoUndo("Its Job only asks, and goes by itself.")
+          .dryRun(Fidelity.FULL)
+          .rbac("batch", "jobs", "create", "get")
+          .rbac("", "pods", "list")
+          .rbac("", "pods/log", "get")
+          .approvalRestsOn(IMAGE, TARGETS)
+          .manual(
               "kubectl run tasuki-by-hand --namespace=${input.namespace} --restart=Never --rm"
                   + " --stdin --tty --image=${input.image}",
-              "echo ${input.targets.join(\" \")}"));
+              "echo ${input.targets.join(\" \")}")
+          .build();
 
   private NetCheck() {}
 
-  /** What to ask, and from where. */
   public record Input(
       @Describe(
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
@@ -82,7 +75,6 @@ public final class NetCheck {
     }
   }
 
-  /** What was found. */
   public record Output(
       @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
           boolean changed,

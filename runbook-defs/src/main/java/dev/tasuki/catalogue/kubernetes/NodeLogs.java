@@ -4,8 +4,6 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -32,35 +30,25 @@ public final class NodeLogs {
   public static final String DESTINATION = "destination";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.node-logs",
-          "Has a node's logs packed and stored by the EKS node monitoring agent.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(5),
-              Duration.ZERO,
-              Duration.ofMinutes(35),
-              Duration.ofSeconds(5),
-              Duration.ofMinutes(45)),
-          new Inverse.NotNeeded("The bundle is a copy; the next request takes the object away."),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("", "nodes", List.of("get")),
-              new Permission.Rbac(
-                  "eks.amazonaws.com",
-                  "nodediagnostics",
-                  List.of("get", "create", "patch", "delete")),
-              new Permission.Iam("s3:PutObject")),
-          List.of(CordonNode.NODE_UID, DESTINATION),
-          List.of("kubectl apply --filename=nodediagnostic-${input.node}.yaml"));
+      ActionContract.change("kubernetes.node-logs", Input.class, Output.class)
+          .summary("Has a node's logs packed and stored by the EKS node monitoring agent.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .timing(
+              Timing.ofChange(TargetKind.CLUSTER)
+                  .lasting(Duration.ofMinutes(35), Duration.ofMinutes(45)))
+          .needsNoUndo("The bundle is a copy; the next request takes the object away.")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "nodes", "get")
+          .rbac("eks.amazonaws.com", "nodediagnostics", "get", "create", "patch", "delete")
+          .iam("s3:PutObject")
+          .approvalRestsOn(CordonNode.NODE_UID, DESTINATION)
+          .manual("kubectl apply --filename=nodediagnostic-${input.node}.yaml")
+          .build();
 
   private NodeLogs() {}
 
-  /** Of which node, what, and whereto. */
   public record Input(
       @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
           @Targets
@@ -96,7 +84,6 @@ public final class NodeLogs {
     }
   }
 
-  /** What was stored. */
   public record Output(
       @Describe(value = "All of it was stored.", example = "true") boolean ok,
       @Describe(

@@ -5,16 +5,12 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,28 +29,21 @@ public final class PatchObject {
   public static final String FIELDS = "fields";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.patch",
-              "Changes fields of one object by a merge patch.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DANGEROUS,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
-              List.of(new Permission.Rbac("*", "*", List.of("get", "patch"))),
-              List.of(UID, FIELDS),
-              List.of(
-                  "kubectl patch ${input.kind} ${input.name} --namespace=${input.namespace} --type=merge --patch='PATCH'"))
-          .varied(
-              Variants.of(List.of("kind"), Kinds.changes("patch"))
-                  .orElse(Kinds.customChange("patch")));
+      ActionContract.change("kubernetes.patch", Input.class, Output.class)
+          .summary("Changes fields of one object by a merge patch.")
+          .onCluster()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .rbac("*", "*", "get", "patch")
+          .approvalRestsOn(UID, FIELDS)
+          .manual(
+              "kubectl patch ${input.kind} ${input.name} --namespace=${input.namespace} --type=merge --patch='PATCH'")
+          .variants(Variants.of("kind", Kinds.changes("patch")).orElse(Kinds.customChange("patch")))
+          .build();
 
   private PatchObject() {}
 
-  /** Which object, and what to change. */
   public record Input(
       @Describe(
               value = "The kind of object; that of a custom resource together with `apiVersion`.",
@@ -102,7 +91,6 @@ public final class PatchObject {
     }
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "UID of the object.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")

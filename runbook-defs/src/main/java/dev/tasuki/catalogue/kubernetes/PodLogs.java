@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,27 +13,17 @@ import java.util.List;
  */
 public final class PodLogs {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.logs",
-          "Reads the last lines that pods have written.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.Rbac("", "pods", List.of("list")),
-              new Permission.Rbac("", "pods/log", List.of("get"))),
-          List.of(),
-          List.of(
-              "kubectl logs --namespace=${input.namespace} --selector=${input.selector} --container=${input.container} --since=${input.since} --tail=${input.lines} --previous=${input.previous}"));
+      ActionContract.read("kubernetes.logs", Input.class, Output.class)
+          .summary("Reads the last lines that pods have written.")
+          .onCluster()
+          .rbac("", "pods", "list")
+          .rbac("", "pods/log", "get")
+          .manual(
+              "kubectl logs --namespace=${input.namespace} --selector=${input.selector} --container=${input.container} --since=${input.since} --tail=${input.lines} --previous=${input.previous}")
+          .build();
 
   private PodLogs() {}
 
-  /** Whose lines, and how many. */
   public record Input(
       @Describe(value = "Namespace of the pods.", example = "shop")
           @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
@@ -71,7 +54,6 @@ public final class PodLogs {
           @Preset("false")
           boolean previous) {}
 
-  /** What was written. */
   public record Output(
       @Describe(
               value = "One entry for each container, by pod and name.",

@@ -4,12 +4,9 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -26,25 +23,22 @@ public final class PrunePods {
   public static final int MOST = 500;
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.prune-pods",
-          "Deletes pods that have ended, such as evicted ones.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          Times.OF_DELETION,
-          new Inverse.NotNeeded("Nothing ran in them any more."),
-          Fidelity.FULL,
-          List.of(new Permission.Rbac("", "pods", List.of("list", "delete"))),
-          List.of(PODS),
-          List.of(
-              "kubectl delete pods --namespace=${input.namespace} --selector=${input.selector} --field-selector=status.phase=Failed"));
+      ActionContract.change("kubernetes.prune-pods", Input.class, Output.class)
+          .summary("Deletes pods that have ended, such as evicted ones.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_DELETION)
+          .needsNoUndo("Nothing ran in them any more.")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "pods", "list", "delete")
+          .approvalRestsOn(PODS)
+          .manual(
+              "kubectl delete pods --namespace=${input.namespace} --selector=${input.selector} --field-selector=status.phase=Failed")
+          .build();
 
   private PrunePods() {}
 
-  /** Which pods. */
   public record Input(
       @Describe(value = "Their namespace.", example = "shop")
           @Targets
@@ -64,7 +58,6 @@ public final class PrunePods {
       @Describe(value = "Also those that ended well.", example = "false") @Preset("false")
           boolean succeeded) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if there was none.", example = "true") boolean changed,
       @Describe(value = "Names of the pods; the first 100.", example = "[ api-7c9d8-x2x4z ]")

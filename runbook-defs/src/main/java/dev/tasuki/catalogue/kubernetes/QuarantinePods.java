@@ -5,10 +5,8 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.util.Collections;
 import java.util.List;
@@ -39,32 +37,26 @@ public final class QuarantinePods {
   static final String INCIDENT = "[A-Za-z0-9]([-A-Za-z0-9]{0,30}[A-Za-z0-9])?";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.quarantine",
-          "Cuts suspect pods off from the network, their Services and their controllers.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Times.OF_DELETION,
-          Inverse.ByAction.of("kubernetes.release-pods", "namespace", "pods", "incident")
-              .askedFor(),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("", "pods", List.of("get", "patch")),
-              new Permission.Rbac(
-                  "networking.k8s.io",
-                  "networkpolicies",
-                  List.of("get", "list", "create", "patch"))),
-          List.of(PODS),
-          List.of(
+      ActionContract.change("kubernetes.quarantine", Input.class, Output.class)
+          .summary("Cuts suspect pods off from the network, their Services and their controllers.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_DELETION)
+          .inverse(
+              Inverse.ByAction.of("kubernetes.release-pods", "namespace", "pods", "incident")
+                  .askedFor())
+          .dryRun(Fidelity.FULL)
+          .rbac("", "pods", "get", "patch")
+          .rbac("networking.k8s.io", "networkpolicies", "get", "list", "create", "patch")
+          .approvalRestsOn(PODS)
+          .manual(
               "kubectl apply --namespace=${input.namespace} --filename=deny-all-of-the-incident.yaml",
-              "kubectl label pods --namespace=${input.namespace} --overwrite tasuki.dev/quarantine=${input.incident} APP_LABEL- ${input.pods.join(\" \")}"));
+              "kubectl label pods --namespace=${input.namespace} --overwrite tasuki.dev/quarantine=${input.incident} APP_LABEL- ${input.pods.join(\" \")}")
+          .build();
 
   private QuarantinePods() {}
 
-  /** Which pods. */
   public record Input(
       @Describe(value = "Their namespace.", example = "shop")
           @Targets
@@ -83,7 +75,6 @@ public final class QuarantinePods {
     }
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if all of it was so already.", example = "true") boolean changed,
       @Describe(value = "Name of the NetworkPolicy.", example = "tasuki-quarantine-inc-1234")

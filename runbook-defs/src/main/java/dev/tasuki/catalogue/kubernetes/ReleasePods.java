@@ -4,11 +4,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -18,29 +15,24 @@ import java.util.List;
  */
 public final class ReleasePods {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.release-pods",
-          "Lets pods out of quarantine, as they were labelled before.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Times.OF_DELETION,
-          Inverse.ByAction.of("kubernetes.quarantine", "namespace", "pods", "incident"),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("", "pods", List.of("get", "list", "patch")),
-              new Permission.Rbac(
-                  "networking.k8s.io", "networkpolicies", List.of("get", "delete"))),
-          List.of(QuarantinePods.PODS),
-          List.of(
+      ActionContract.change("kubernetes.release-pods", Input.class, Output.class)
+          .summary("Lets pods out of quarantine, as they were labelled before.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_DELETION)
+          .undoneBy("kubernetes.quarantine", "namespace", "pods", "incident")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "pods", "get", "list", "patch")
+          .rbac("networking.k8s.io", "networkpolicies", "get", "delete")
+          .approvalRestsOn(QuarantinePods.PODS)
+          .manual(
               "kubectl label pods --namespace=${input.namespace} tasuki.dev/quarantine- APP_LABEL=APP ${input.pods.join(\" \")}",
-              "kubectl delete networkpolicy --namespace=${input.namespace} tasuki-quarantine-${input.incident}"));
+              "kubectl delete networkpolicy --namespace=${input.namespace} tasuki-quarantine-${input.incident}")
+          .build();
 
   private ReleasePods() {}
 
-  /** Which pods. */
   public record Input(
       @Describe(value = "Their namespace.", example = "shop")
           @Targets
@@ -59,7 +51,6 @@ public final class ReleasePods {
     }
   }
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if none was in quarantine.", example = "true") boolean changed,
       @Describe(value = "Names of the pods that were let out.", example = "[ api-7c9d8-x2x4z ]")

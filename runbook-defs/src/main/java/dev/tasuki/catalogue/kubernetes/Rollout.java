@@ -10,7 +10,6 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.Variants;
@@ -45,27 +44,23 @@ public final class Rollout {
   public static final String PAUSED_BY = "tasuki.dev/paused-by";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.rollout",
-              "Restarts a workload, takes its last rollout back, or pauses and resumes its rollouts.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DISRUPTIVE,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
-              List.of(
-                  new Permission.Rbac("apps", "deployments", List.of("get", "patch")),
-                  new Permission.Rbac("apps", "statefulsets", List.of("get", "patch")),
-                  new Permission.Rbac("apps", "daemonsets", List.of("get", "patch")),
-                  new Permission.Rbac("apps", "replicasets", List.of("list")),
-                  new Permission.Rbac("apps", "controllerrevisions", List.of("list"))),
-              List.of(UID, REVISION, TEMPLATE),
-              List.of(
-                  "kubectl rollout ${input.op} ${input.kind}/${input.name} --namespace=${input.namespace}"))
-          .varied(Variants.of(List.of("kind", "op"), variants()));
+      ActionContract.change("kubernetes.rollout", Input.class, Output.class)
+          .summary(
+              "Restarts a workload, takes its last rollout back, or pauses and resumes its rollouts.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .rbac("apps", "deployments", "get", "patch")
+          .rbac("apps", "statefulsets", "get", "patch")
+          .rbac("apps", "daemonsets", "get", "patch")
+          .rbac("apps", "replicasets", "list")
+          .rbac("apps", "controllerrevisions", "list")
+          .approvalRestsOn(UID, REVISION, TEMPLATE)
+          .manual(
+              "kubectl rollout ${input.op} ${input.kind}/${input.name} --namespace=${input.namespace}")
+          .variants(Variants.of(List.of("kind", "op"), Rollout::variants))
+          .build();
 
   private Rollout() {}
 
@@ -115,7 +110,6 @@ public final class Rollout {
     return new Permission.Rbac(kind.group(), kind.resource(), List.of(verbs));
   }
 
-  /** Which workload, and what to do. */
   public record Input(
       @Describe(value = "What to do: `restart`, `undo`, `pause` or `resume`.", example = "restart")
           @Constant
@@ -141,7 +135,6 @@ public final class Rollout {
           @Bounds(min = "0", max = "1000000")
           long toRevision) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if the workload was as asked for already.", example = "true")
           boolean changed,

@@ -4,16 +4,9 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,26 +20,19 @@ public final class RolloutStatus {
   private static final Permission PODS = new Permission.Rbac("", "pods", List.of("list"));
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.rollout-status",
-              "Says whether a workload has rolled out, and since when all its pods are ready.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.READ,
-              Repeat.SAFE,
-              Timing.ofRead(),
-              new Inverse.NotNeeded("It changes nothing."),
-              Fidelity.NONE,
+      ActionContract.read("kubernetes.rollout-status", Input.class, Output.class)
+          .summary("Says whether a workload has rolled out, and since when all its pods are ready.")
+          .onCluster()
+          .permissions(
               List.of(
                   new Permission.Rbac("apps", "deployments", List.of("get")),
                   new Permission.Rbac("apps", "statefulsets", List.of("get")),
                   new Permission.Rbac("apps", "daemonsets", List.of("get")),
-                  PODS),
-              List.of(),
-              List.of(
-                  "kubectl rollout status ${input.kind}/${input.name} --namespace=${input.namespace}"))
-          .varied(Variants.of(List.of("kind"), variants()));
+                  PODS))
+          .manual(
+              "kubectl rollout status ${input.kind}/${input.name} --namespace=${input.namespace}")
+          .variants("kind", variants())
+          .build();
 
   private RolloutStatus() {}
 
@@ -60,7 +46,6 @@ public final class RolloutStatus {
         .toList();
   }
 
-  /** Which workload, and how long it has to hold. */
   public record Input(
       @Describe(value = "The kind of workload.", example = "Deployment")
           @Constant
@@ -75,7 +60,6 @@ public final class RolloutStatus {
           @Bounds(min = "0s", max = "2h")
           Duration stableFor) {}
 
-  /** How far it is. */
   public record Output(
       @Describe(
               value = "It has rolled out: all pods are of the present template and available.",

@@ -5,13 +5,10 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -38,29 +35,24 @@ public final class RunJob {
   public static final String ACCOUNT = "account";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.run-job",
-          "Runs an allowed image once as a Job and waits for its end.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.DISRUPTIVE,
-          Repeat.SAFE,
-          Times.OF_JOB,
-          new Inverse.Unknown(),
-          Fidelity.FULL,
-          List.of(
-              new Permission.Rbac("batch", "jobs", List.of("create", "get")),
-              new Permission.Rbac("", "pods", List.of("list")),
-              new Permission.Rbac("", "pods/log", List.of("get"))),
-          List.of(IMAGE, ARGS, ACCOUNT),
-          List.of(
+      ActionContract.change("kubernetes.run-job", Input.class, Output.class)
+          .summary("Runs an allowed image once as a Job and waits for its end.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .timing(Times.OF_JOB)
+          .dryRun(Fidelity.FULL)
+          .rbac("batch", "jobs", "create", "get")
+          .rbac("", "pods", "list")
+          .rbac("", "pods/log", "get")
+          .approvalRestsOn(IMAGE, ARGS, ACCOUNT)
+          .manual(
               "kubectl run tasuki-by-hand --namespace=${input.namespace} --restart=Never"
-                  + " --image=${input.image} -- ${input.args.join(\" \")}"));
+                  + " --image=${input.image} -- ${input.args.join(\" \")}")
+          .build();
 
   private RunJob() {}
 
-  /** What to run, and where. */
   public record Input(
       @Describe(
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
@@ -103,7 +95,6 @@ public final class RunJob {
     }
   }
 
-  /** How it ended. */
   public record Output(
       @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
           boolean changed,

@@ -5,15 +5,12 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,28 +38,25 @@ public final class Scale {
           new Permission.Rbac("keda.sh", "scaledobjects", List.of("list")));
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.scale",
-              "Sets how many replicas a workload has.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DISRUPTIVE,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
+      ActionContract.change("kubernetes.scale", Input.class, Output.class)
+          .summary("Sets how many replicas a workload has.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .permissions(
               List.of(
                   new Permission.Rbac("apps", "deployments", List.of("get")),
                   new Permission.Rbac("apps", "statefulsets", List.of("get")),
                   new Permission.Rbac("apps", "deployments/scale", List.of("get", "patch")),
                   new Permission.Rbac("apps", "statefulsets/scale", List.of("get", "patch")),
                   SCALERS.get(0),
-                  SCALERS.get(1)),
-              List.of(UID, REPLICAS, SCALED_BY),
-              List.of(
-                  "kubectl scale ${input.kind}/${input.name} --namespace=${input.namespace} --replicas=${input.replicas}"))
-          .varied(Variants.of(List.of("kind"), variants()));
+                  SCALERS.get(1)))
+          .approvalRestsOn(UID, REPLICAS, SCALED_BY)
+          .manual(
+              "kubectl scale ${input.kind}/${input.name} --namespace=${input.namespace} --replicas=${input.replicas}")
+          .variants("kind", variants())
+          .build();
 
   private Scale() {}
 
@@ -80,7 +74,6 @@ public final class Scale {
         .toList();
   }
 
-  /** Which workload, and how far. */
   public record Input(
       @Describe(value = "The kind of workload.", example = "Deployment")
           @Constant
@@ -107,7 +100,6 @@ public final class Scale {
           @Bounds(min = "0", max = "1000")
           long atMost) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it had so many already.", example = "true") boolean changed,
       @Describe(value = "Replicas it had before.", example = "3") long previous,

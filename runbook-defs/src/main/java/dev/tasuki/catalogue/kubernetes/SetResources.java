@@ -5,15 +5,12 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,27 +29,22 @@ public final class SetResources {
   public static final String RESOURCES = "resources";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.set-resources",
-              "Changes what a container of a workload requests and may use.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DISRUPTIVE,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              new Inverse.Unknown(),
-              Fidelity.FULL,
-              List.of(
-                  new Permission.Rbac("apps", "deployments", List.of("get", "patch")),
-                  new Permission.Rbac("apps", "statefulsets", List.of("get", "patch")),
-                  new Permission.Rbac("apps", "daemonsets", List.of("get", "patch")),
-                  new Permission.Rbac("", "pods", List.of("list")),
-                  new Permission.Rbac("", "pods/resize", List.of("patch"))),
-              List.of(UID, RESOURCES),
-              List.of(
-                  "kubectl set resources ${input.kind}/${input.name} --namespace=${input.namespace} --containers=${input.container} --requests=cpu=${input.cpuRequest},memory=${input.memoryRequest} --limits=cpu=${input.cpuLimit},memory=${input.memoryLimit}"))
-          .varied(Variants.of(List.of("kind"), variants()));
+      ActionContract.change("kubernetes.set-resources", Input.class, Output.class)
+          .summary("Changes what a container of a workload requests and may use.")
+          .onCluster()
+          .risk(Risk.DISRUPTIVE)
+          .repeat(Repeat.SAFE)
+          .dryRun(Fidelity.FULL)
+          .rbac("apps", "deployments", "get", "patch")
+          .rbac("apps", "statefulsets", "get", "patch")
+          .rbac("apps", "daemonsets", "get", "patch")
+          .rbac("", "pods", "list")
+          .rbac("", "pods/resize", "patch")
+          .approvalRestsOn(UID, RESOURCES)
+          .manual(
+              "kubectl set resources ${input.kind}/${input.name} --namespace=${input.namespace} --containers=${input.container} --requests=cpu=${input.cpuRequest},memory=${input.memoryRequest} --limits=cpu=${input.cpuLimit},memory=${input.memoryLimit}")
+          .variants("kind", variants())
+          .build();
 
   private SetResources() {}
 
@@ -68,7 +60,6 @@ public final class SetResources {
         .toList();
   }
 
-  /** Which container, and what it gets. */
   public record Input(
       @Describe(value = "The kind of workload.", example = "Deployment")
           @Constant
@@ -113,7 +104,6 @@ public final class SetResources {
           @Preset("false")
           boolean inPlace) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if it had these already.", example = "true") boolean changed,
       @Describe(value = "The running pods were changed in place.", example = "false")

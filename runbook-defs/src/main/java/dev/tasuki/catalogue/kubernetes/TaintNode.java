@@ -5,15 +5,11 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.util.List;
 
 /**
@@ -30,32 +26,26 @@ public final class TaintNode {
   public static final String OWNERS_ANNOTATION = "tasuki.dev/tainted-by";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.taint-node",
-              "Puts a taint on a node and notes which run did it.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.DANGEROUS,
-              Repeat.SAFE,
-              Times.OF_ONE_CHANGE,
-              Inverse.ByAction.of("kubernetes.untaint-node", "node", "key", "value", "effect"),
-              Fidelity.FULL,
-              List.of(new Permission.Rbac("", "nodes", List.of("get", "patch"))),
-              List.of(CordonNode.NODE_UID),
+      ActionContract.change("kubernetes.taint-node", Input.class, Output.class)
+          .summary("Puts a taint on a node and notes which run did it.")
+          .onCluster()
+          .risk(Risk.DANGEROUS)
+          .repeat(Repeat.SAFE)
+          .undoneBy("kubernetes.untaint-node", "node", "key", "value", "effect")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "nodes", "get", "patch")
+          .approvalRestsOn(CordonNode.NODE_UID)
+          .manual("kubectl taint node ${input.node} ${input.key}=${input.value}:${input.effect}")
+          .variants(
+              "effect",
               List.of(
-                  "kubectl taint node ${input.node} ${input.key}=${input.value}:${input.effect}"))
-          .varied(
-              Variants.of(
-                  List.of("effect"),
-                  List.of(
-                      Variant.when("effect", "NoSchedule").risk(Risk.REVERSIBLE),
-                      Variant.when("effect", "PreferNoSchedule").risk(Risk.REVERSIBLE),
-                      Variant.when("effect", "NoExecute"))));
+                  Variant.when("effect", "NoSchedule").risk(Risk.REVERSIBLE),
+                  Variant.when("effect", "PreferNoSchedule").risk(Risk.REVERSIBLE),
+                  Variant.when("effect", "NoExecute")))
+          .build();
 
   private TaintNode() {}
 
-  /** Which node, and which taint. */
   public record Input(
       @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
           @Targets
@@ -77,7 +67,6 @@ public final class TaintNode {
           @Bounds(max = "32")
           String effect) {}
 
-  /** What was done. */
   public record Output(
       @Describe(
               value = "False if it was there already; true also if a lost attempt put it there.",

@@ -4,16 +4,9 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import java.util.List;
 
 /**
@@ -29,33 +22,23 @@ public final class Top {
   private static final Permission SIZES = new Permission.Rbac("", "nodes", List.of("list"));
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.top",
-              "Says how much CPU and memory nodes or pods use now.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.READ,
-              Repeat.SAFE,
-              Timing.ofRead(),
-              new Inverse.NotNeeded("It changes nothing."),
-              Fidelity.NONE,
-              List.of(NODES, PODS, SIZES),
-              List.of(),
-              List.of("kubectl top ${input.of} --selector=${input.selector}"))
-          .varied(
-              Variants.of(
-                  List.of("of"),
-                  List.of(
-                      Variant.when("of", "nodes").permissions(NODES, SIZES),
-                      Variant.when("of", "pods")
-                          .permissions(PODS)
-                          .manual(
-                              "kubectl top pods ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --selector=${input.selector}"))));
+      ActionContract.read("kubernetes.top", Input.class, Output.class)
+          .summary("Says how much CPU and memory nodes or pods use now.")
+          .onCluster()
+          .permissions(List.of(NODES, PODS, SIZES))
+          .manual("kubectl top ${input.of} --selector=${input.selector}")
+          .variants(
+              "of",
+              List.of(
+                  Variant.when("of", "nodes").permissions(NODES, SIZES),
+                  Variant.when("of", "pods")
+                      .permissions(PODS)
+                      .manual(
+                          "kubectl top pods ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --selector=${input.selector}")))
+          .build();
 
   private Top() {}
 
-  /** Whose use. */
   public record Input(
       @Describe(value = "Of what: `nodes` or `pods`.", example = "nodes")
           @Constant
@@ -74,7 +57,6 @@ public final class Top {
       @Describe(value = "By memory; else by CPU.", example = "true") @Preset("false")
           boolean byMemory) {}
 
-  /** Who uses how much. */
   public record Output(
       @Describe(
               value = "The hungriest first; the first 100.",

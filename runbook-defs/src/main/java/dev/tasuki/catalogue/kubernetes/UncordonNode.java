@@ -3,16 +3,9 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * {@code kubernetes.uncordon}: takes back the cordon of this run, and nobody else's. A node that is
@@ -21,28 +14,19 @@ import java.util.TreeMap;
  */
 public final class UncordonNode {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.uncordon",
-          "Lets pods onto a node again that this run has cordoned; leaves every other node alone.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          Times.OF_ONE_CHANGE,
-          new Inverse.ByAction("kubernetes.cordon", sameNode()),
-          Fidelity.NONE,
-          List.of(new Permission.Rbac("", "nodes", List.of("get", "patch"))),
-          List.of(CordonNode.NODE_UID),
-          List.of("kubectl uncordon ${input.node}"));
+      ActionContract.change("kubernetes.uncordon", Input.class, Output.class)
+          .summary(
+              "Lets pods onto a node again that this run has cordoned; leaves every other node alone.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .undoneBy("kubernetes.cordon", "node")
+          .rbac("", "nodes", "get", "patch")
+          .approvalRestsOn(CordonNode.NODE_UID)
+          .manual("kubectl uncordon ${input.node}")
+          .build();
 
   private UncordonNode() {}
-
-  private static SortedMap<String, String> sameNode() {
-    SortedMap<String, String> with = new TreeMap<>();
-    with.put("node", "node");
-    return with;
-  }
 
   /** Which node. */
   public record Input(
@@ -51,7 +35,6 @@ public final class UncordonNode {
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 
-  /** What was found and done. */
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @Describe(

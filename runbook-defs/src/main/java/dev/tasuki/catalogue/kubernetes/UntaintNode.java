@@ -5,14 +5,10 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import java.util.List;
 
 /**
  * {@code kubernetes.untaint-node}: removes the taint of this run, and nobody else's. A node that is
@@ -20,24 +16,20 @@ import java.util.List;
  */
 public final class UntaintNode {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "kubernetes.untaint-node",
-          "Takes back a taint that this run has put on a node; leaves every other alone.",
-          TargetKind.CLUSTER,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          Times.OF_ONE_CHANGE,
-          Inverse.ByAction.of("kubernetes.taint-node", "node", "key", "value", "effect"),
-          Fidelity.FULL,
-          List.of(new Permission.Rbac("", "nodes", List.of("get", "patch"))),
-          List.of(CordonNode.NODE_UID),
-          List.of("kubectl taint node ${input.node} ${input.key}=${input.value}:${input.effect}-"));
+      ActionContract.change("kubernetes.untaint-node", Input.class, Output.class)
+          .summary("Takes back a taint that this run has put on a node; leaves every other alone.")
+          .onCluster()
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .undoneBy("kubernetes.taint-node", "node", "key", "value", "effect")
+          .dryRun(Fidelity.FULL)
+          .rbac("", "nodes", "get", "patch")
+          .approvalRestsOn(CordonNode.NODE_UID)
+          .manual("kubectl taint node ${input.node} ${input.key}=${input.value}:${input.effect}-")
+          .build();
 
   private UntaintNode() {}
 
-  /** Which node, and which taint. */
   public record Input(
       @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
           @Targets
@@ -58,7 +50,6 @@ public final class UntaintNode {
           @Bounds(pattern = "NoSchedule|PreferNoSchedule|NoExecute")
           String effect) {}
 
-  /** What was found and done. */
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @Describe(

@@ -4,17 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code kubernetes.wait}: waits until one object is as asked for: a condition of its status, a
@@ -27,33 +20,19 @@ import java.util.List;
  */
 public final class WaitFor {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "kubernetes.wait",
-              "Waits until an object is as asked for, or gone.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.READ,
-              Repeat.SAFE,
-              new Timing(
-                  Duration.ofSeconds(15),
-                  Duration.ZERO,
-                  Duration.ofMinutes(65),
-                  Duration.ofSeconds(30),
-                  Duration.ofMinutes(70)),
-              new Inverse.NotNeeded("It changes nothing."),
-              Fidelity.NONE,
-              List.of(new Permission.Rbac("*", "*", List.of("get"))),
-              List.of(),
-              List.of(
-                  "kubectl get ${input.kind}/${input.name} --namespace=${input.namespace} --output=jsonpath={.metadata.uid}${input.uid == \"\" ? \"\" : \" # has to be \" + input.uid}",
-                  "kubectl wait ${input.kind}/${input.name} --namespace=${input.namespace} --for=${input.gone ? \"delete\" : (input.condition == \"\" ? \"jsonpath={.\" + input.field + \"}=\" + input.value : \"condition=\" + input.condition + \"=\" + input.value)} --timeout=${input.within}"))
-          .varied(
-              Variants.of(List.of("kind"), Kinds.reads("get")).orElse(Kinds.customReads("get")));
+      ActionContract.read("kubernetes.wait", Input.class, Output.class)
+          .summary("Waits until an object is as asked for, or gone.")
+          .onCluster()
+          .timing(Timing.ofRead().lasting(Duration.ofMinutes(65), Duration.ofMinutes(70)))
+          .rbac("*", "*", "get")
+          .manual(
+              "kubectl get ${input.kind}/${input.name} --namespace=${input.namespace} --output=jsonpath={.metadata.uid}${input.uid == \"\" ? \"\" : \" # has to be \" + input.uid}",
+              "kubectl wait ${input.kind}/${input.name} --namespace=${input.namespace} --for=${input.gone ? \"delete\" : (input.condition == \"\" ? \"jsonpath={.\" + input.field + \"}=\" + input.value : \"condition=\" + input.condition + \"=\" + input.value)} --timeout=${input.within}")
+          .variants(Variants.of("kind", Kinds.reads("get")).orElse(Kinds.customReads("get")))
+          .build();
 
   private WaitFor() {}
 
-  /** What to wait for. */
   public record Input(
       @Describe(
               value = "The kind of object; that of a custom resource together with `apiVersion`.",
@@ -114,7 +93,6 @@ public final class WaitFor {
           @Bounds(min = "1s", max = "1h")
           Duration within) {}
 
-  /** How it stands in the end. */
   public record Output(
       @Describe(
               value = "UID of the object; empty if it is gone.",

@@ -5,14 +5,11 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
 import java.util.List;
@@ -23,32 +20,27 @@ import java.util.List;
  */
 public final class CheckMesh {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "mesh.check",
-              "Has a service mesh checked by its own tool, as a Job.",
-              TargetKind.CLUSTER,
-              Input.class,
-              Output.class,
-              Risk.TEMPORARY,
-              Repeat.SAFE,
-              RunJob.CONTRACT.timing(),
-              new Inverse.NotNeeded("The Job has ended and is deleted after a week."),
-              Fidelity.FULL,
-              RunJob.CONTRACT.permissions(),
-              RunJob.CONTRACT.approvalFacts(),
-              List.of("istioctl analyze --namespace ${input.meshed} --output json"))
-          .varied(
-              Variants.of(
-                  List.of("mesh"),
-                  List.of(
-                      Variant.when("mesh", "istio"),
-                      Variant.when("mesh", "linkerd")
-                          .manual(
-                              "linkerd check --proxy --namespace ${input.meshed} --output json"))));
+      ActionContract.change("mesh.check", Input.class, Output.class)
+          .summary("Has a service mesh checked by its own tool, as a Job.")
+          .onCluster()
+          .risk(Risk.TEMPORARY)
+          .repeat(Repeat.SAFE)
+          .timing(RunJob.CONTRACT.timing())
+          .needsNoUndo("The Job has ended and is deleted after a week.")
+          .dryRun(Fidelity.FULL)
+          .permissions(RunJob.CONTRACT.permissions())
+          .approvalRestsOn(RunJob.CONTRACT.approvalFacts())
+          .manual("istioctl analyze --namespace ${input.meshed} --output json")
+          .variants(
+              "mesh",
+              List.of(
+                  Variant.when("mesh", "istio"),
+                  Variant.when("mesh", "linkerd")
+                      .manual("linkerd check --proxy --namespace ${input.meshed} --output json")))
+          .build();
 
   private CheckMesh() {}
 
-  /** Which mesh, and who asks. */
   public record Input(
       @Describe(value = "`istio` or `linkerd`.", example = "istio") @Constant @Bounds(max = "16")
           String mesh,
@@ -73,7 +65,6 @@ public final class CheckMesh {
           @Bounds(min = "10s", max = "30m")
           Duration within) {}
 
-  /** What it found. */
   public record Output(
       @Describe(
               value = "The tool's answer could be read, and it found no error.",

@@ -3,16 +3,9 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code phone.call}: the fallback where nobody acknowledges a page. A person is called twice
@@ -20,29 +13,17 @@ import java.util.List;
  */
 public final class CallPhone {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "phone.call",
-          "Calls a person and reads a message out.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A call to people stays; it changes no system."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("telephony: place calls")),
-          List.of(),
-          List.of("Call ${input.person}: ${input.message}"));
+      ActionContract.change("phone.call", Input.class, Output.class)
+          .summary("Calls a person and reads a message out.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo("A call to people stays; it changes no system.")
+          .integration("telephony: place calls")
+          .manual("Call ${input.person}: ${input.message}")
+          .build();
 
   private CallPhone() {}
 
-  /** Whom to call, and what to say. */
   public record Input(
       @Describe(value = "A person of tasuki.yml.", example = "hanako")
           @Targets
@@ -54,7 +35,6 @@ public final class CallPhone {
           @Bounds(min = "1", max = "500")
           String message) {}
 
-  /** What came of it. */
   public record Output(
       @Describe(value = "Somebody or something took the call.", example = "true") boolean answered,
       @Describe(value = "The person pressed the key that says so.", example = "true")

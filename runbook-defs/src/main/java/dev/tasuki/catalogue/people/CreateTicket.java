@@ -3,16 +3,10 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -21,29 +15,17 @@ import java.util.List;
  */
 public final class CreateTicket {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "ticket.create",
-          "Opens a ticket, or finds the one that was opened under this key.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A ticket stays; its closing is part of the work."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("tracker: search and create issues in the project")),
-          List.of(),
-          List.of("Create a ticket in ${input.project}: ${input.title}"));
+      ActionContract.change("ticket.create", Input.class, Output.class)
+          .summary("Opens a ticket, or finds the one that was opened under this key.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .needsNoUndo("A ticket stays; its closing is part of the work.")
+          .integration("tracker: search and create issues in the project")
+          .manual("Create a ticket in ${input.project}: ${input.title}")
+          .build();
 
   private CreateTicket() {}
 
-  /** What it says. */
   public record Input(
       @Describe(
               value = "Names what it is about: one ticket for each key.",
@@ -77,7 +59,6 @@ public final class CreateTicket {
     }
   }
 
-  /** The ticket. */
   public record Output(
       @Describe(value = "False if there was one of this key.", example = "true") boolean changed,
       @Describe(value = "Its id at the tracker.", example = "OPS-1234") @Bounds(max = "64")

@@ -3,13 +3,10 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
@@ -30,29 +27,20 @@ public final class DoTask {
   public static final String TAKES_BACK = "takesBack";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          NAME,
-          "Has a person do something by hand, and waits until it is done.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.ASK,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ZERO,
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofDays(7)),
-          Inverse.ByAction.of(NAME, "text", "who").setting(TAKES_BACK, true),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("Tasuki: its questions to people")),
-          List.of(),
-          List.of("By hand: ${input.text}"));
+      ActionContract.change(NAME, Input.class, Output.class)
+          .summary("Has a person do something by hand, and waits until it is done.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.ASK)
+          .timing(
+              Timing.ofChange(Duration.ofSeconds(10), Duration.ZERO)
+                  .lasting(Duration.ofSeconds(45), Duration.ofDays(7)))
+          .inverse(Inverse.ByAction.of(NAME, "text", "who").setting(TAKES_BACK, true))
+          .integration("Tasuki: its questions to people")
+          .manual("By hand: ${input.text}")
+          .build();
 
   private DoTask() {}
 
-  /** What is to be done, and by whom. */
   public record Input(
       @Describe(
               value = "What is to be done, so that somebody who reads only this can do it.",
@@ -91,7 +79,6 @@ public final class DoTask {
     }
   }
 
-  /** Who did it. */
   public record Output(
       @Describe(value = "Somebody did it.", example = "true") boolean changed,
       @Describe(value = "Who said that it is done.", example = "hanako") @Bounds(max = "63")

@@ -4,18 +4,11 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.Variants;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -24,36 +17,23 @@ import java.util.List;
  */
 public final class PagerEvent {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-              "pager.event",
-              "Pages people, or tells the pager that an incident is acknowledged or resolved.",
-              TargetKind.NONE,
-              Input.class,
-              Output.class,
-              Risk.REVERSIBLE,
-              Repeat.SAFE,
-              new Timing(
-                  Duration.ofSeconds(10),
-                  Duration.ofSeconds(5),
-                  Duration.ofSeconds(45),
-                  Duration.ofSeconds(10),
-                  Duration.ofMinutes(5)),
-              new Inverse.NotNeeded("A page to people stays; it changes no system."),
-              Fidelity.NONE,
-              List.of(new Permission.Integration("pager: send events to the service")),
-              List.of(),
-              List.of("Page ${input.service}: ${input.op} ${input.key}: ${input.summary}"))
-          .varied(
-              Variants.of(
-                  List.of("op"),
-                  List.of(
-                      Variant.when("op", "trigger"),
-                      Variant.when("op", "acknowledge"),
-                      Variant.when("op", "resolve"))));
+      ActionContract.change("pager.event", Input.class, Output.class)
+          .summary("Pages people, or tells the pager that an incident is acknowledged or resolved.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo("A page to people stays; it changes no system.")
+          .integration("pager: send events to the service")
+          .manual("Page ${input.service}: ${input.op} ${input.key}: ${input.summary}")
+          .variants(
+              "op",
+              List.of(
+                  Variant.when("op", "trigger"),
+                  Variant.when("op", "acknowledge"),
+                  Variant.when("op", "resolve")))
+          .build();
 
   private PagerEvent() {}
 
-  /** Whom to page, and why. */
   public record Input(
       @Describe(value = "`trigger`, `acknowledge` or `resolve`.", example = "trigger")
           @Constant
@@ -82,7 +62,6 @@ public final class PagerEvent {
           @Bounds(pattern = "critical|error|warning|info")
           String severity) {}
 
-  /** What the pager said. */
   public record Output(
       @Describe(value = "False if the pager knew it so already.", example = "true") boolean changed,
       @Describe(value = "The pager's own id; empty if it does not say.", example = "Q1PG3X7")

@@ -3,15 +3,7 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Instant;
-import java.util.List;
 
 /**
  * {@code pager.get}: the newest incident of a key. One that the pager does not know is an answer:
@@ -19,30 +11,19 @@ import java.util.List;
  */
 public final class PagerIncident {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "pager.get",
-          "Reads how an incident stands at the pager.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("pager: read incidents")),
-          List.of(),
-          List.of("Look up ${input.key} at the pager"));
+      ActionContract.read("pager.get", Input.class, Output.class)
+          .summary("Reads how an incident stands at the pager.")
+          .integration("pager: read incidents")
+          .manual("Look up ${input.key} at the pager")
+          .build();
 
   private PagerIncident() {}
 
-  /** Which incident. */
   public record Input(
       @Describe(value = "The key it was triggered with.", example = "INC-2026-0142")
           @Bounds(min = "1", max = "255")
           String key) {}
 
-  /** How it stands. */
   public record Output(
       @Describe(
               value = "`triggered`, `acknowledged`, `resolved` or `none`.",

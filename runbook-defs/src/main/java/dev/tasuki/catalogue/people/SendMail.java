@@ -3,15 +3,9 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -20,29 +14,17 @@ import java.util.List;
  */
 public final class SendMail {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "mail.send",
-          "Sends a mail to people.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.ASK,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A message to people stays; it changes no system."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("mail: send as the address of tasuki.yml")),
-          List.of(),
-          List.of("Mail to ${input.to.join(\", \")}: ${input.subject}"));
+      ActionContract.change("mail.send", Input.class, Output.class)
+          .summary("Sends a mail to people.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.ASK)
+          .needsNoUndo("A message to people stays; it changes no system.")
+          .integration("mail: send as the address of tasuki.yml")
+          .manual("Mail to ${input.to.join(\", \")}: ${input.subject}")
+          .build();
 
   private SendMail() {}
 
-  /** What to say, and to whom. */
   public record Input(
       @Describe(
               value = "Persons or groups of tasuki.yml, or addresses in a domain that it allows.",
@@ -61,7 +43,6 @@ public final class SendMail {
     }
   }
 
-  /** What was sent. */
   public record Output(
       @Describe(value = "The Message-ID it was sent under.", example = "<0197b2c4@example.com>")
           @Bounds(max = "250")

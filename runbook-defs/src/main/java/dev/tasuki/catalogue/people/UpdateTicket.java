@@ -3,17 +3,10 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code ticket.update}: a comment, marked with the step so that a repeated attempt finds it, and a
@@ -21,29 +14,17 @@ import java.util.List;
  */
 public final class UpdateTicket {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "ticket.update",
-          "Adds a comment to a ticket, and moves it on.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A comment stays; it changes no system."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("tracker: comment on and move issues")),
-          List.of(),
-          List.of("Comment on ${input.id}: ${input.comment}"));
+      ActionContract.change("ticket.update", Input.class, Output.class)
+          .summary("Adds a comment to a ticket, and moves it on.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .needsNoUndo("A comment stays; it changes no system.")
+          .integration("tracker: comment on and move issues")
+          .manual("Comment on ${input.id}: ${input.comment}")
+          .build();
 
   private UpdateTicket() {}
 
-  /** Which ticket, and what to add. */
   public record Input(
       @Describe(value = "Its id at the tracker.", example = "OPS-1234")
           @Targets
@@ -58,7 +39,6 @@ public final class UpdateTicket {
           @Bounds(max = "63")
           String status) {}
 
-  /** What was done. */
   public record Output(
       @Describe(value = "False if comment and status were there.", example = "true")
           boolean changed) {}

@@ -3,17 +3,9 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Secret;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,21 +14,12 @@ import java.util.Optional;
  */
 public final class HttpProbe {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "http.probe",
-          "Asks an HTTP address and looks at the answer.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("egress: addresses that tasuki.yml allows")),
-          List.of(),
-          List.of(
-              "curl --silent --show-error --max-time ${input.timeout} --write-out '%{http_code}' ${input.url}"));
+      ActionContract.read("http.probe", Input.class, Output.class)
+          .summary("Asks an HTTP address and looks at the answer.")
+          .integration("egress: addresses that tasuki.yml allows")
+          .manual(
+              "curl --silent --show-error --max-time ${input.timeout} --write-out '%{http_code}' ${input.url}")
+          .build();
 
   private HttpProbe() {}
 
@@ -46,7 +29,6 @@ public final class HttpProbe {
     HEAD
   }
 
-  /** What to ask. */
   public record Input(
       @Describe(value = "The address.", example = "https://shop.example.com/healthz")
           @Bounds(pattern = "https?://[^\\s]+", max = "2000")
@@ -61,7 +43,6 @@ public final class HttpProbe {
           @Bounds(max = "250")
           Optional<String> bearer) {}
 
-  /** What was answered. */
   public record Output(
       @Describe(value = "It answered with 200 to 299.", example = "true") boolean ok,
       @Describe(value = "It answered.", example = "true") boolean reachable,

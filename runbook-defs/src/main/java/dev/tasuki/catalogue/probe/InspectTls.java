@@ -3,14 +3,7 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.time.Instant;
 import java.util.List;
 
@@ -20,25 +13,15 @@ import java.util.List;
  */
 public final class InspectTls {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "tls.inspect",
-          "Looks at the certificate that an address shows.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("egress: addresses that tasuki.yml allows")),
-          List.of(),
-          List.of(
-              "openssl s_client -connect ${input.host}:${input.port} </dev/null | openssl x509 -noout -dates -serial -issuer"));
+      ActionContract.read("tls.inspect", Input.class, Output.class)
+          .summary("Looks at the certificate that an address shows.")
+          .integration("egress: addresses that tasuki.yml allows")
+          .manual(
+              "openssl s_client -connect ${input.host}:${input.port} </dev/null | openssl x509 -noout -dates -serial -issuer")
+          .build();
 
   private InspectTls() {}
 
-  /** Where. */
   public record Input(
       @Describe(value = "Name or address.", example = "db.example.com")
           @Bounds(pattern = "[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?")
@@ -48,7 +31,6 @@ public final class InspectTls {
           @Bounds(min = "1", max = "65535")
           long port) {}
 
-  /** What was shown. */
   public record Output(
       @Describe(value = "It is trusted, is for this name, and has not ended.", example = "true")
           boolean ok,

@@ -4,15 +4,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Secret;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.Timing;
 import java.util.List;
 import java.util.Map;
 
@@ -23,24 +16,14 @@ import java.util.Map;
  */
 public final class SqlProbe {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "sql.probe",
-          "Connects to a database and runs a small query, as an application would.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.READ,
-          Repeat.SAFE,
-          Timing.ofRead(),
-          new Inverse.NotNeeded("It changes nothing."),
-          Fidelity.NONE,
-          List.of(new Permission.Integration("database: connect, and write to the probe table")),
-          List.of(),
-          List.of("psql --host ${input.host} --command ${input.query}"));
+      ActionContract.read("sql.probe", Input.class, Output.class)
+          .summary("Connects to a database and runs a small query, as an application would.")
+          .integration("database: connect, and write to the probe table")
+          .manual("psql --host ${input.host} --command ${input.query}")
+          .build();
 
   private SqlProbe() {}
 
-  /** Where, and what to ask. */
   public record Input(
       @Describe(value = "`postgres` or `mysql`.", example = "postgres")
           @Constant
@@ -69,7 +52,6 @@ public final class SqlProbe {
           String query,
       @Describe(value = "Also try to write.", example = "true") @Preset("false") boolean write) {}
 
-  /** What came of it. */
   public record Output(
       @Describe(value = "It answered, and could be written to if that was asked.", example = "true")
           boolean ok,

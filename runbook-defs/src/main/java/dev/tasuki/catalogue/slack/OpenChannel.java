@@ -3,16 +3,11 @@ package dev.tasuki.catalogue.slack;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
-import dev.tasuki.catalogue.Timing;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -21,32 +16,21 @@ import java.util.List;
  */
 public final class OpenChannel {
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "slack.open-channel",
-          "Opens a Slack channel for an incident and invites people.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.SAFE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(5),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A channel stays; it changes no system."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.SlackScope("channels:manage"),
-              new Permission.SlackScope("groups:write"),
-              new Permission.SlackScope("channels:read")),
-          List.of(),
-          List.of("Open the channel ${input.name} in Slack"));
+      ActionContract.change("slack.open-channel", Input.class, Output.class)
+          .summary("Opens a Slack channel for an incident and invites people.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo("A channel stays; it changes no system.")
+          .permissions(
+              List.of(
+                  new Permission.SlackScope("channels:manage"),
+                  new Permission.SlackScope("groups:write"),
+                  new Permission.SlackScope("channels:read")))
+          .manual("Open the channel ${input.name} in Slack")
+          .build();
 
   private OpenChannel() {}
 
-  /** Which channel, and who. */
   public record Input(
       @Describe(value = "Its name.", example = "inc-2026-0142")
           @Targets
@@ -71,7 +55,6 @@ public final class OpenChannel {
     }
   }
 
-  /** The channel. */
   public record Output(
       @Describe(value = "False if it was there and nobody was invited.", example = "true")
           boolean changed,

@@ -3,13 +3,10 @@ package dev.tasuki.catalogue.slack;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -28,32 +25,23 @@ public final class PostMessage {
   public static final String CHANNEL = "channel";
 
   public static final ActionContract<Input, Output> CONTRACT =
-      new ActionContract<>(
-          "slack.post",
-          "Posts a message to a Slack channel.",
-          TargetKind.NONE,
-          Input.class,
-          Output.class,
-          Risk.REVERSIBLE,
-          Repeat.PROBE,
-          new Timing(
-              Duration.ofSeconds(10),
-              Duration.ofSeconds(3),
-              Duration.ofSeconds(45),
-              Duration.ofSeconds(10),
-              Duration.ofMinutes(5)),
-          new Inverse.NotNeeded("A message to people stays; it changes no system."),
-          Fidelity.NONE,
-          List.of(
-              new Permission.SlackScope("chat:write"),
-              new Permission.SlackScope("channels:history"),
-              new Permission.SlackScope("groups:history")),
-          List.of(CHANNEL),
-          List.of("Post to ${input.channel} in Slack: ${input.text}"));
+      ActionContract.change("slack.post", Input.class, Output.class)
+          .summary("Posts a message to a Slack channel.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .timing(Timing.ofChange(Duration.ofSeconds(10), Duration.ofSeconds(3)))
+          .needsNoUndo("A message to people stays; it changes no system.")
+          .permissions(
+              List.of(
+                  new Permission.SlackScope("chat:write"),
+                  new Permission.SlackScope("channels:history"),
+                  new Permission.SlackScope("groups:history")))
+          .approvalRestsOn(CHANNEL)
+          .manual("Post to ${input.channel} in Slack: ${input.text}")
+          .build();
 
   private PostMessage() {}
 
-  /** What to say, and where. */
   public record Input(
       @Describe(
               value = "Id of the channel; left out, the one that tasuki.yml announces runs in.",
@@ -69,7 +57,6 @@ public final class PostMessage {
           @Bounds(min = "1", max = "3000")
           String text) {}
 
-  /** Where the message stands. */
   public record Output(
       @Describe(value = "Id of the channel.", example = "C012AB3CD") @Bounds(max = "64")
           String channel,

@@ -2,9 +2,18 @@ package dev.tasuki.catalogue.aws.operation;
 
 import java.util.Locale;
 
-/** How the command line of AWS writes the names of its API. */
+/** How the command line and the policies of AWS write the names of its API. */
 public final class AwsNames {
   private AwsNames() {}
+
+  /** What a service is called in IAM policies. */
+  static String inPolicies(String service) {
+    return switch (service) {
+      case "docdb", "neptune" -> "rds";
+      case "sso-admin" -> "sso";
+      default -> service;
+    };
+  }
 
   /** {@code DescribeDBClusters} → {@code describe-db-clusters}; the same for parameters. */
   public static String option(Object name) {
