@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Gate;
@@ -116,18 +117,7 @@ final class BenchRunbooks {
   private static Step.Action action(String name, String action, Cover cover) {
     SortedMap<String, Object> with = new TreeMap<>();
     with.put("node", NODE);
-    return new Step.Action(
-        head(name),
-        action,
-        with,
-        Optional.empty(),
-        new TreeMap<>(),
-        Optional.empty(),
-        cover,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(head(name), action).with(with).cover(cover).build();
   }
 
   private static Step.Head head(String name) {

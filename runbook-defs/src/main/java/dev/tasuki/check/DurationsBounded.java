@@ -29,7 +29,7 @@ final class DurationsBounded implements Rule {
         case Step.Composite _ -> check(subject, node, SECOND, "timeout");
         case Step.Ask _ -> check(subject, node, SECOND, "ask", "within");
         case Step.Wait _ -> check(subject, node, SECOND, "wait");
-        case Step.Run _, Step.Block _, Step.Set _, Step.Assert _, Step.Finish _ -> {}
+        case Step.Leaf _, Step.Block _ -> {}
       }
     }
   }

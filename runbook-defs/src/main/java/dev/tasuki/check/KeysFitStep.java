@@ -23,15 +23,7 @@ final class KeysFitStep implements Rule {
         case Step.Action action -> action(subject, action);
         case Step.Assert assertion -> assertion(subject, assertion);
         case Step.Loop loop -> loop(subject, node, loop);
-        case Step.Group _,
-            Step.Run _,
-            Step.Block _,
-            Step.Parallel _,
-            Step.Choose _,
-            Step.Ask _,
-            Step.Wait _,
-            Step.Set _,
-            Step.Finish _ -> {}
+        case Step.Leaf _, Step.Composite _, Step.Block _ -> {}
       }
     }
   }
@@ -59,15 +51,7 @@ final class KeysFitStep implements Rule {
       case Step.Run _, Step.Block _ -> "a step that runs another file";
       case Step.Ask _ -> "a step that asks people";
       case Step.Loop _ -> "a loop";
-      case Step.Action _,
-          Step.Group _,
-          Step.Parallel _,
-          Step.Choose _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ ->
-          "";
+      case Step.Leaf _, Step.Composite _ -> "";
     };
   }
 

@@ -53,15 +53,7 @@ final class NothingUnused implements Rule {
         }
         case Step.Loop loop -> item(subject, spot, loop, written.subList(i + 1, written.size()));
         case Step.Action action -> answer(subject, spot, action, read);
-        case Step.Run _,
-            Step.Block _,
-            Step.Group _,
-            Step.Parallel _,
-            Step.Choose _,
-            Step.Ask _,
-            Step.Wait _,
-            Step.Assert _,
-            Step.Finish _ -> {}
+        case Step.Leaf _, Step.Composite _, Step.Block _ -> {}
       }
     }
   }

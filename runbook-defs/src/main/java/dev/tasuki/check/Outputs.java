@@ -74,14 +74,7 @@ final class Outputs {
               ? Optional.empty()
               : Optional.of(record(spot, block.outputs(), scopes.atEnd(spot)));
       case Step.Loop _ -> Optional.of(new ValueType.Listing(turn(spot)));
-      case Step.Group _,
-          Step.Parallel _,
-          Step.Choose _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ ->
-          Optional.empty();
+      case Step.Leaf _, Step.Composite _ -> Optional.empty();
     };
   }
 
@@ -163,13 +156,10 @@ final class Outputs {
         .childOutputs(child.get())
         .forEach(
             (name, type) ->
-                fields.add(new Field(name, maybe(type, partly || mayFinish(child.get())))));
+                fields.add(
+                    new Field(name, maybe(type, partly || Outline.of(child.get()).mayFinish()))));
     fields.add(new Field("outcome", TEXT));
     return new Structure(path(spot), fields);
-  }
-
-  private static boolean mayFinish(RunbookDefinition child) {
-    return Outline.of(child).spots().stream().anyMatch(s -> s.step() instanceof Step.Finish);
   }
 
   /** What a loop keeps of one item. */

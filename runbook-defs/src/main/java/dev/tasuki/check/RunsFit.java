@@ -35,15 +35,7 @@ final class RunsFit implements Rule {
                 block.with(),
                 "with");
         case Step.Finish finish -> finish(subject, node, finish);
-        case Step.Action _,
-            Step.Group _,
-            Step.Loop _,
-            Step.Parallel _,
-            Step.Choose _,
-            Step.Ask _,
-            Step.Wait _,
-            Step.Set _,
-            Step.Assert _ -> {}
+        case Step.Leaf _, Step.Composite _ -> {}
       }
     }
   }

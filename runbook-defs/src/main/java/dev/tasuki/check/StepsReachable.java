@@ -100,7 +100,7 @@ final class StepsReachable implements Rule {
       case Step.Group _, Step.Parallel _, Step.Block _ ->
           !spot.mayNotRun() && spot.inside(Slot.Kind.BODY).stream().anyMatch(StepsReachable::ends);
       case Step.Choose choose -> !spot.mayNotRun() && allEnd(spot, choose.cases().size());
-      case Step.Action _, Step.Run _, Step.Loop _, Step.Ask _, Step.Wait _, Step.Set _ -> false;
+      case Step.Leaf _, Step.Loop _ -> false;
     };
   }
 

@@ -130,8 +130,9 @@ final class UnknownVariable {
       case Step.Group _, Step.Parallel _, Step.Choose _ -> "read the steps inside it";
       case Step.Set _ -> "what it sets is read as \"vars.NAME\"";
       case Step.Block _ -> "its block declares no \"outputs\"";
-      case Step.Wait _, Step.Assert _, Step.Finish _ -> "this kind of step has none";
+
       case Step.Action _, Step.Run _, Step.Ask _, Step.Loop _ -> "it cannot be read here";
+      case Step.Leaf _ -> "this kind of step has none";
     };
   }
 

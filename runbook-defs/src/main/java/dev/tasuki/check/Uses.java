@@ -51,16 +51,7 @@ final class Uses {
           when use.kind() == FileKind.RUNBOOK
               && finish.next().filter(next -> next.text().equals(use.id())).isPresent() ->
           Optional.of(sources.place(finish, "finish", "next"));
-      case Step.Action _,
-          Step.Run _,
-          Step.Block _,
-          Step.Composite _,
-          Step.Ask _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ ->
-          Optional.empty();
+      case Step.Leaf _, Step.Composite _, Step.Block _ -> Optional.empty();
     };
   }
 

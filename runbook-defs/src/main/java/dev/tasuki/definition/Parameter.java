@@ -34,4 +34,12 @@ public record Parameter(
   public boolean required() {
     return !optional && defaultValue.isEmpty();
   }
+
+  public Parameter withDescription(Optional<String> text) {
+    return new Parameter(name, type, of, text, optional, defaultValue, choices, pattern, min, max);
+  }
+
+  public Parameter withValues(Optional<Object> preset, List<Object> allowed) {
+    return new Parameter(name, type, of, description, optional, preset, allowed, pattern, min, max);
+  }
 }

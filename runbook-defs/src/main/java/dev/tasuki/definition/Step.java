@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** One step of a body; the wire name of each kind is the key that makes it one. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
@@ -47,6 +49,55 @@ public sealed interface Step {
     return cover().gate();
   }
 
+  /** The wire name of its kind. */
+  default String kind() {
+    return Stream.of(Step.class.getAnnotation(JsonSubTypes.class).value())
+        .filter(type -> type.value().isInstance(this))
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  /** The steps directly inside, without those of its {@code undo} and its {@code finally}. */
+  default List<Step> children() {
+    return parts().stream().flatMap(List::stream).toList();
+  }
+
+  /** The children by the lists that run in order: one for each branch or case. */
+  default List<List<Step>> parts() {
+    return switch (this) {
+      case Leaf _ -> List.of();
+      case Block block -> List.of(block.steps);
+      case Group group -> List.of(group.steps);
+      case Loop loop -> List.of(loop.steps);
+      case Parallel parallel -> parallel.branches.stream().map(List::of).toList();
+      case Choose choose ->
+          Stream.concat(choose.cases.stream().map(Case::steps), Stream.of(choose.otherwise))
+              .toList();
+    };
+  }
+
+  /** A copy with this head, and with this cover if its kind takes one. */
+  Step copy(Head head, Cover cover);
+
+  /** The same step with each list of children replaced. */
+  default Step withChildren(UnaryOperator<List<Step>> replace) {
+    return switch (this) {
+      case Leaf leaf -> leaf;
+      case Block b ->
+          new Block(
+              b.head, b.block, b.with, b.parameters, replace.apply(b.steps), b.outputs, b.cover);
+      case Group g -> new Group(g.head, replace.apply(g.steps), g.cover, g.timeout, g.onTimeout);
+      case Loop loop -> loop.copy(loop.head, loop.cover, replace.apply(loop.steps));
+      case Parallel p ->
+          new Parallel(p.head, replace.apply(p.branches), p.cover, p.timeout, p.onTimeout);
+      case Choose c ->
+          c.withCases(
+              c.cases.stream().map(o -> new Case(o.when, o.title, replace.apply(o.steps))).toList(),
+              replace.apply(c.otherwise));
+    };
+  }
+
   /**
    * What all steps have.
    *
@@ -60,6 +111,9 @@ public sealed interface Step {
       Optional<Template> title,
       Optional<Expression> when,
       OnFailure onFailure) {}
+
+  /** A step without children. */
+  sealed interface Leaf extends Step {}
 
   /** A step with steps inside that may be late as a whole. */
   sealed interface Composite extends Step permits Group, Loop, Parallel, Choose {
@@ -92,16 +146,16 @@ public sealed interface Step {
       Optional<Undo> undo,
       Optional<Probe> probe,
       Optional<Risk> risk)
-      implements Step {
+      implements Leaf {
     public Action {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
       keep = Collections.unmodifiableSortedMap(new TreeMap<>(keep));
     }
 
-    /** The same with other inputs. */
-    public Action given(SortedMap<String, Object> others) {
+    @Override
+    public Action copy(Head head, Cover cover) {
       return new Action(
-          head, action, others, until, keep, evidence, cover, timeout, undo, probe, risk);
+          head, action, with, until, keep, evidence, cover, timeout, undo, probe, risk);
     }
   }
 
@@ -120,9 +174,14 @@ public sealed interface Step {
       Optional<ChildMode> mode,
       boolean await,
       Cover cover)
-      implements Step {
+      implements Leaf {
     public Run {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
+    }
+
+    @Override
+    public Run copy(Head head, Cover cover) {
+      return new Run(head, runbook, with, mode, await, cover);
     }
   }
 
@@ -146,6 +205,11 @@ public sealed interface Step {
       steps = List.copyOf(steps);
       outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
     }
+
+    @Override
+    public Block copy(Head head, Cover cover) {
+      return new Block(head, block, with, parameters, steps, outputs, cover);
+    }
   }
 
   /** Steps in order. */
@@ -154,6 +218,11 @@ public sealed interface Step {
       implements Composite {
     public Group {
       steps = List.copyOf(steps);
+    }
+
+    @Override
+    public Group copy(Head head, Cover cover) {
+      return new Group(head, steps, cover, timeout, onTimeout);
     }
   }
 
@@ -180,6 +249,15 @@ public sealed interface Step {
     public Loop {
       steps = List.copyOf(steps);
     }
+
+    @Override
+    public Loop copy(Head head, Cover cover) {
+      return copy(head, cover, steps);
+    }
+
+    private Loop copy(Head head, Cover cover, List<Step> steps) {
+      return new Loop(head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout);
+    }
   }
 
   /** Branches at the same time; all are awaited. */
@@ -188,6 +266,11 @@ public sealed interface Step {
       implements Composite {
     public Parallel {
       branches = List.copyOf(branches);
+    }
+
+    @Override
+    public Parallel copy(Head head, Cover cover) {
+      return new Parallel(head, branches, cover, timeout, onTimeout);
     }
   }
 
@@ -203,6 +286,15 @@ public sealed interface Step {
     public Choose {
       cases = List.copyOf(cases);
       otherwise = List.copyOf(otherwise);
+    }
+
+    @Override
+    public Choose copy(Head head, Cover cover) {
+      return new Choose(head, cases, otherwise, cover, timeout, onTimeout);
+    }
+
+    public Choose withCases(List<Case> cases, List<Step> otherwise) {
+      return new Choose(head, cases, otherwise, cover, timeout, onTimeout);
     }
   }
 
@@ -228,7 +320,7 @@ public sealed interface Step {
       List<Template> checklist,
       Optional<Template> within,
       OnTimeout onTimeout)
-      implements Step {
+      implements Leaf {
     public Ask {
       who = List.copyOf(who);
       fields = List.copyOf(fields);
@@ -239,6 +331,11 @@ public sealed interface Step {
     public Ask asking(List<String> others) {
       return new Ask(head, text, others, fields, checklist, within, onTimeout);
     }
+
+    @Override
+    public Ask copy(Head head, Cover cover) {
+      return new Ask(head, text, who, fields, checklist, within, onTimeout);
+    }
   }
 
   /**
@@ -246,17 +343,34 @@ public sealed interface Step {
    *
    * @param time a duration, or a template giving a duration or timestamp; at most 400 days
    */
-  record Wait(Head head, Template time) implements Step {}
+  record Wait(Head head, Template time) implements Leaf {
+
+    @Override
+    public Wait copy(Head head, Cover cover) {
+      return new Wait(head, time);
+    }
+  }
 
   /** Names values: {@code vars.NAME}. */
-  record Set(Head head, SortedMap<String, Expression> values) implements Step {
+  record Set(Head head, SortedMap<String, Expression> values) implements Leaf {
     public Set {
       values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+    }
+
+    @Override
+    public Set copy(Head head, Cover cover) {
+      return new Set(head, values);
     }
   }
 
   /** Goes on only if the condition holds; otherwise unwinds and ends {@code refused}, or holds. */
-  record Assert(Head head, Expression condition, Template message) implements Step {}
+  record Assert(Head head, Expression condition, Template message) implements Leaf {
+
+    @Override
+    public Assert copy(Head head, Cover cover) {
+      return new Assert(head, condition, message);
+    }
+  }
 
   /**
    * Ends the run.
@@ -270,9 +384,14 @@ public sealed interface Step {
       Template message,
       Optional<Template> next,
       SortedMap<String, Object> with)
-      implements Step {
+      implements Leaf {
     public Finish {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
+    }
+
+    @Override
+    public Finish copy(Head head, Cover cover) {
+      return new Finish(head, outcome, message, next, with);
     }
   }
 }

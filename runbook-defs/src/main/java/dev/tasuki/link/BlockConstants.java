@@ -2,6 +2,7 @@ package dev.tasuki.link;
 
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Probe;
 import dev.tasuki.definition.Step;
@@ -69,18 +70,7 @@ final class BlockConstants {
             .map(one -> new Probe(one.action(), filled(one.action(), one.with()), one.happened()));
     return with.equals(action.with()) && probe.equals(action.probe())
         ? action
-        : new Step.Action(
-            action.head(),
-            action.action(),
-            with,
-            action.until(),
-            action.keep(),
-            action.evidence(),
-            action.cover(),
-            action.timeout(),
-            action.undo(),
-            probe,
-            action.risk());
+        : new ActionBuilder(action).with(with).probe(probe).build();
   }
 
   private SortedMap<String, Object> filled(String action, SortedMap<String, Object> with) {

@@ -54,10 +54,7 @@ final class BlockCopies {
     RunbookDefinition before = into.definition();
     List<String> chain = into.kind() == FileKind.BLOCK ? List.of(before.id()) : List.of();
     Copying copying = new Copying(into, chain, BlockConstants.none(catalogue), Optional.empty());
-    List<Phase> body =
-        before.body().stream()
-            .map(phase -> new Phase(phase.name(), copying.list(phase.steps())))
-            .toList();
+    List<Phase> body = copying.body(before);
     Cover cover = copying.cover(before.cover());
     if (!changed) {
       return into;

@@ -1,7 +1,10 @@
 package dev.tasuki.link;
 
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.GuardUse;
+import dev.tasuki.definition.Phase;
+import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Undo;
 import java.util.ArrayList;
@@ -26,6 +29,12 @@ abstract class Rewriting {
   /** That one part has been made of another. */
   void made(Object now, Object before) {}
 
+  final List<Phase> body(RunbookDefinition definition) {
+    return definition.body().stream()
+        .map(phase -> new Phase(phase.name(), list(phase.steps())))
+        .toList();
+  }
+
   final List<Step> list(List<Step> steps) {
     List<Step> all = new ArrayList<>();
     for (Step step : steps) {
@@ -42,128 +51,23 @@ abstract class Rewriting {
   }
 
   private Step inside(Step step) {
-    return switch (step) {
-      case Step.Action action ->
-          new Step.Action(
-              action.head(),
-              action.action(),
-              action.with(),
-              action.until(),
-              action.keep(),
-              action.evidence(),
-              cover(action.cover()),
-              action.timeout(),
-              action.undo().map(this::undo),
-              action.probe(),
-              action.risk());
-      case Step.Run run ->
-          new Step.Run(
-              run.head(), run.runbook(), run.with(), run.mode(), run.await(), cover(run.cover()));
-      case Step.Block block ->
-          new Step.Block(
-              block.head(),
-              block.block(),
-              block.with(),
-              block.parameters(),
-              inBlock(block),
-              block.outputs(),
-              cover(block.cover()));
-      case Step.Group group ->
-          new Step.Group(
-              group.head(),
-              list(group.steps()),
-              cover(group.cover()),
-              group.timeout(),
-              group.onTimeout());
-      case Step.Loop loop ->
-          new Step.Loop(
-              loop.head(),
-              loop.in(),
-              loop.as(),
-              loop.atMost(),
-              loop.max(),
-              loop.stopAfter(),
-              list(loop.steps()),
-              cover(loop.cover()),
-              loop.timeout(),
-              loop.onTimeout());
-      case Step.Parallel parallel ->
-          new Step.Parallel(
-              parallel.head(),
-              list(parallel.branches()),
-              cover(parallel.cover()),
-              parallel.timeout(),
-              parallel.onTimeout());
-      case Step.Choose choose ->
-          new Step.Choose(
-              choose.head(),
-              choose.cases().stream().map(this::oneCase).toList(),
-              list(choose.otherwise()),
-              cover(choose.cover()),
-              choose.timeout(),
-              choose.onTimeout());
-      case Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> step;
-    };
+    Step now =
+        step.withChildren(step instanceof Step.Block block ? _ -> inBlock(block) : this::list)
+            .copy(step.head(), cover(step.cover()));
+    if (step instanceof Step.Choose before && now instanceof Step.Choose after) {
+      for (int i = 0; i < before.cases().size(); i++) {
+        made(after.cases().get(i), before.cases().get(i));
+      }
+    }
+    return now instanceof Step.Action action
+        ? new ActionBuilder(action).undo(action.undo().map(this::undo)).build()
+        : now;
   }
 
   private Undo undo(Undo undo) {
     return switch (undo) {
       case Undo.BySteps bySteps -> new Undo.BySteps(list(bySteps.steps()));
       case Undo.None none -> none;
-    };
-  }
-
-  private Step.Case oneCase(Step.Case one) {
-    Step.Case now = new Step.Case(one.when(), one.title(), list(one.steps()));
-    made(now, one);
-    return now;
-  }
-
-  /** The same step under another cover. */
-  static Step covered(Step step, Cover cover) {
-    return switch (step) {
-      case Step.Action a ->
-          new Step.Action(
-              a.head(),
-              a.action(),
-              a.with(),
-              a.until(),
-              a.keep(),
-              a.evidence(),
-              cover,
-              a.timeout(),
-              a.undo(),
-              a.probe(),
-              a.risk());
-      case Step.Run run ->
-          new Step.Run(run.head(), run.runbook(), run.with(), run.mode(), run.await(), cover);
-      case Step.Block block ->
-          new Step.Block(
-              block.head(),
-              block.block(),
-              block.with(),
-              block.parameters(),
-              block.steps(),
-              block.outputs(),
-              cover);
-      case Step.Group g -> new Step.Group(g.head(), g.steps(), cover, g.timeout(), g.onTimeout());
-      case Step.Loop l ->
-          new Step.Loop(
-              l.head(),
-              l.in(),
-              l.as(),
-              l.atMost(),
-              l.max(),
-              l.stopAfter(),
-              l.steps(),
-              cover,
-              l.timeout(),
-              l.onTimeout());
-      case Step.Parallel p ->
-          new Step.Parallel(p.head(), p.branches(), cover, p.timeout(), p.onTimeout());
-      case Step.Choose c ->
-          new Step.Choose(c.head(), c.cases(), c.otherwise(), cover, c.timeout(), c.onTimeout());
-      case Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> step;
     };
   }
 

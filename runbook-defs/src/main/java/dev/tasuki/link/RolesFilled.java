@@ -1,5 +1,6 @@
 package dev.tasuki.link;
 
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Gate;
 import dev.tasuki.definition.Phase;
@@ -31,8 +32,7 @@ final class RolesFilled extends Rewriting {
 
   private ParsedRunbook rewritten(ParsedRunbook file) {
     RunbookDefinition before = file.definition();
-    List<Phase> body =
-        before.body().stream().map(phase -> new Phase(phase.name(), list(phase.steps()))).toList();
+    List<Phase> body = body(before);
     Cover cover = cover(before.cover());
     if (!changed) {
       return file;
@@ -64,7 +64,7 @@ final class RolesFilled extends Rewriting {
     }
     SortedMap<String, Object> with = new TreeMap<>(action.with());
     with.put("who", who);
-    return action.given(with);
+    return new ActionBuilder(action).with(with).build();
   }
 
   private Step gated(Step step, String file) {
@@ -75,7 +75,7 @@ final class RolesFilled extends Rewriting {
     List<String> approvers = filled(gate.get().approvers(), file);
     return approvers.equals(gate.get().approvers())
         ? step
-        : covered(step, step.cover().with(gate.get().by(approvers)));
+        : step.copy(step.head(), step.cover().with(gate.get().by(approvers)));
   }
 
   private List<String> filled(List<String> groups, String file) {

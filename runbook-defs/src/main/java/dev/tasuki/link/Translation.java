@@ -1,11 +1,11 @@
 package dev.tasuki.link;
 
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Gate;
 import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.Parameter;
-import dev.tasuki.definition.Phase;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
@@ -13,9 +13,11 @@ import dev.tasuki.definition.Undo;
 import dev.tasuki.definition.Until;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
@@ -40,20 +42,12 @@ public final class Translation {
   /** The texts of a definition, by key; those of blocks that were copied in are the blocks' own. */
   public static SortedMap<String, String> texts(RunbookDefinition definition) {
     SortedMap<String, String> found = new TreeMap<>();
-    Texts reading =
-        new Texts("") {
-          @Override
-          String text(String key, String text) {
-            found.put(key, text);
-            return text;
-          }
-
-          @Override
-          Texts of(String block) {
-            return new Untouched(block);
-          }
+    BinaryOperator<String> collect =
+        (key, text) -> {
+          found.put(key, text);
+          return text;
         };
-    reading.definition(definition);
+    new Texts(collect, _ -> untouched()).definition(definition);
     return found;
   }
 
@@ -71,54 +65,33 @@ public final class Translation {
   }
 
   private Texts translating(String id) {
-    SortedMap<String, String> own = texts.apply(id);
-    return new Texts(id) {
-      @Override
-      String text(String key, String text) {
-        return own.getOrDefault(key, text);
-      }
-
-      @Override
-      Texts of(String block) {
-        return translating(block);
-      }
-    };
+    Map<String, String> own = texts.apply(id);
+    return new Texts(own::getOrDefault, this::translating);
   }
 
-  /** Leaves the texts of another file as they are. */
-  private static final class Untouched extends Texts {
-    Untouched(String id) {
-      super(id);
-    }
-
-    @Override
-    String text(String key, String text) {
-      return text;
-    }
-
-    @Override
-    Texts of(String block) {
-      return this;
-    }
+  private static Texts untouched() {
+    return new Texts((_, text) -> text, _ -> untouched());
   }
 
   /** Goes over all texts of one file. */
-  private abstract static class Texts extends Rewriting {
-    private final String id;
+  private static final class Texts extends Rewriting {
+    /** Key and text → what becomes of the text. */
+    private final BinaryOperator<String> replace;
 
-    Texts(String id) {
-      this.id = id;
+    /** For the steps of a block that was copied in, by its id. */
+    private final Function<String, Texts> ofBlock;
+
+    Texts(BinaryOperator<String> replace, Function<String, Texts> ofBlock) {
+      this.replace = replace;
+      this.ofBlock = ofBlock;
     }
 
-    /** What becomes of the text under this key. */
-    abstract String text(String key, String text);
+    String text(String key, String text) {
+      return replace.apply(key, text);
+    }
 
-    /** For the steps of a block that was copied in. */
-    abstract Texts of(String block);
+    RunbookDefinition definition(RunbookDefinition d) {
 
-    final RunbookDefinition definition(RunbookDefinition d) {
-      List<Phase> body = new ArrayList<>();
-      d.body().forEach(phase -> body.add(new Phase(phase.name(), list(phase.steps()))));
       return new RunbookDefinition(
           d.id(),
           text("title", d.title()),
@@ -134,21 +107,11 @@ public final class Translation {
           cover(d.cover()),
           d.premise(),
           d.outputs(),
-          body);
+          body(d));
     }
 
     private Parameter described(Parameter p, String key) {
-      return new Parameter(
-          p.name(),
-          p.type(),
-          p.of(),
-          p.description().map(text -> text(key, text)),
-          p.optional(),
-          p.defaultValue(),
-          p.choices(),
-          p.pattern(),
-          p.min(),
-          p.max());
+      return p.withDescription(p.description().map(text -> text(key, text)));
     }
 
     private Template template(String key, Template template) {
@@ -169,80 +132,36 @@ public final class Translation {
     }
 
     private Cover cover(String name, Cover cover) {
-      return new Cover(
-          cover
-              .gate()
-              .map(
-                  gate ->
-                      new Gate(
-                          template(name + ".gate", gate.ask()),
-                          gate.approvers(),
-                          gate.expires(),
-                          gate.onDenied())),
-          cover.guards(),
-          cover.locks(),
-          cover.target(),
-          cover.lastly(),
-          cover.everywhere());
+      return cover
+          .gate()
+          .map(
+              g ->
+                  new Gate(
+                      template(name + ".gate", g.ask()), g.approvers(), g.expires(), g.onDenied()))
+          .map(cover::with)
+          .orElse(cover);
     }
 
     @Override
     List<Step> inBlock(Step.Block block) {
-      return of(block.block()).list(block.steps());
+      return ofBlock.apply(block.block()).list(block.steps());
     }
 
     @Override
     Optional<Step> own(Step step) {
       String name = step.name();
       Step.Head head = head(step.head());
-      Cover cover = cover(name, step.cover());
+      Step now = step.copy(head, cover(name, step.cover()));
       return Optional.of(
-          switch (step) {
+          switch (now) {
             case Step.Action a ->
-                new Step.Action(
-                    head,
-                    a.action(),
-                    a.with(),
-                    a.until().map(until -> until(name, until)),
-                    a.keep(),
-                    template(name + ".evidence", a.evidence()),
-                    cover,
-                    a.timeout(),
-                    a.undo().map(undo -> undo(name, undo)),
-                    a.probe(),
-                    a.risk());
-            case Step.Run run ->
-                new Step.Run(head, run.runbook(), run.with(), run.mode(), run.await(), cover);
-            case Step.Block block ->
-                new Step.Block(
-                    head,
-                    block.block(),
-                    block.with(),
-                    block.parameters(),
-                    block.steps(),
-                    block.outputs(),
-                    cover);
-            case Step.Group g -> new Step.Group(head, g.steps(), cover, g.timeout(), g.onTimeout());
-            case Step.Loop l ->
-                new Step.Loop(
-                    head,
-                    l.in(),
-                    l.as(),
-                    l.atMost(),
-                    l.max(),
-                    l.stopAfter(),
-                    l.steps(),
-                    cover,
-                    l.timeout(),
-                    l.onTimeout());
-            case Step.Parallel p ->
-                new Step.Parallel(head, p.branches(), cover, p.timeout(), p.onTimeout());
-            case Step.Choose c ->
-                new Step.Choose(
-                    head, cases(name, c.cases()), c.otherwise(), cover, c.timeout(), c.onTimeout());
+                new ActionBuilder(a)
+                    .until(a.until().map(until -> until(name, until)))
+                    .evidence(template(name + ".evidence", a.evidence()))
+                    .undo(a.undo().map(undo -> undo(name, undo)))
+                    .build();
+            case Step.Choose c -> c.withCases(cases(name, c.cases()), c.otherwise());
             case Step.Ask ask -> ask(head, ask);
-            case Step.Wait wait -> new Step.Wait(head, wait.time());
-            case Step.Set set -> new Step.Set(head, set.values());
             case Step.Assert a ->
                 new Step.Assert(head, a.condition(), template(name + ".message", a.message()));
             case Step.Finish f ->
@@ -252,6 +171,7 @@ public final class Translation {
                     template(name + ".message", f.message()),
                     f.next(),
                     f.with());
+            case Step.Leaf _, Step.Composite _, Step.Block _ -> now;
           });
     }
 
@@ -309,22 +229,7 @@ public final class Translation {
       String translated = text(key, label);
       Optional<String> description =
           translated.equals(field.name()) ? field.description() : Optional.of(translated);
-      return new Parameter(
-          field.name(),
-          field.type(),
-          field.of(),
-          description,
-          field.optional(),
-          field.defaultValue(),
-          field.choices(),
-          field.pattern(),
-          field.min(),
-          field.max());
-    }
-
-    @Override
-    public String toString() {
-      return "texts of " + id;
+      return field.withDescription(description);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.GuardUse;
 import dev.tasuki.definition.Parameter;
@@ -57,8 +58,7 @@ final class TypedInputs extends Rewriting {
     RunbookDefinition before = file.definition();
     List<Trigger> triggers =
         before.triggers().stream().map(one -> trigger(one, before.parameters())).toList();
-    List<Phase> body =
-        before.body().stream().map(phase -> new Phase(phase.name(), list(phase.steps()))).toList();
+    List<Phase> body = body(before);
     Cover cover = cover(before.cover());
     List<GuardUse> premise = before.premise().stream().map(this::guard).toList();
     if (!changed) {
@@ -122,35 +122,28 @@ final class TypedInputs extends Rewriting {
                       finish.next().map(this::of).orElse(of(List.of())),
                       "finish",
                       "with"));
-          case Step.Composite _, Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _ -> step;
+          case Step.Leaf _, Step.Composite _ -> step;
         });
   }
 
   private Step action(Step.Action action) {
-    return new Step.Action(
-        action.head(),
-        action.action(),
-        typed(action, action.with(), of(action.action(), action.with()), "with"),
-        action.until(),
-        action.keep(),
-        action.evidence(),
-        action.cover(),
-        action.timeout(),
-        action.undo(),
-        action
-            .probe()
-            .map(
-                probe ->
-                    new Probe(
-                        probe.action(),
-                        typed(
-                            action,
-                            probe.with(),
-                            of(probe.action(), probe.with()),
-                            "probe",
-                            "with"),
-                        probe.happened())),
-        action.risk());
+    return new ActionBuilder(action)
+        .with(typed(action, action.with(), of(action.action(), action.with()), "with"))
+        .probe(
+            action
+                .probe()
+                .map(
+                    probe ->
+                        new Probe(
+                            probe.action(),
+                            typed(
+                                action,
+                                probe.with(),
+                                of(probe.action(), probe.with()),
+                                "probe",
+                                "with"),
+                            probe.happened())))
+        .build();
   }
 
   @Override

@@ -64,27 +64,13 @@ public final class Outline {
   }
 
   private void inside(Spot spot, PhaseName phase) {
-    switch (spot.step()) {
-      case Step.Group group -> list(spot, Slot.Kind.BODY, 0, group.steps(), phase);
-      case Step.Loop loop -> list(spot, Slot.Kind.BODY, 0, loop.steps(), phase);
-      case Step.Block block -> list(spot, Slot.Kind.BODY, 0, block.steps(), phase);
-      case Step.Parallel parallel -> {
-        for (int i = 0; i < parallel.branches().size(); i++) {
-          list(spot, Slot.Kind.BODY, i, List.of(parallel.branches().get(i)), phase);
-        }
-      }
-      case Step.Choose choose -> {
-        for (int i = 0; i < choose.cases().size(); i++) {
-          list(spot, Slot.Kind.BODY, i, choose.cases().get(i).steps(), phase);
-        }
-        list(spot, Slot.Kind.BODY, choose.cases().size(), choose.otherwise(), phase);
-      }
-      case Step.Action action -> {
-        if (action.undo().orElse(null) instanceof Undo.BySteps undo) {
-          list(spot, Slot.Kind.UNDO, 0, undo.steps(), phase);
-        }
-      }
-      case Step.Run _, Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> {}
+    List<List<Step>> parts = spot.step().parts();
+    for (int i = 0; i < parts.size(); i++) {
+      list(spot, Slot.Kind.BODY, i, parts.get(i), phase);
+    }
+    if (spot.step() instanceof Step.Action action
+        && action.undo().orElse(null) instanceof Undo.BySteps undo) {
+      list(spot, Slot.Kind.UNDO, 0, undo.steps(), phase);
     }
     list(spot, Slot.Kind.FINALLY, 0, spot.step().cover().lastly(), phase);
   }
@@ -139,5 +125,10 @@ public final class Outline {
       inner = around;
     }
     return Optional.empty();
+  }
+
+  /** Whether a {@code finish} may end a run before the end of its body. */
+  public boolean mayFinish() {
+    return spots.stream().anyMatch(spot -> spot.step() instanceof Step.Finish);
   }
 }

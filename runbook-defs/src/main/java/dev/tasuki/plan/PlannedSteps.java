@@ -62,6 +62,10 @@ public final class PlannedSteps {
   private void steps(List<Step> steps, int depth) {
     for (Step step : steps) {
       step(step, depth);
+      // A choice lists its children itself, under their cases.
+      if (!(step instanceof Step.Choose)) {
+        steps(step.children(), depth + 1);
+      }
       lastly(step.cover().lastly(), depth + 1);
     }
   }
@@ -82,26 +86,15 @@ public final class PlannedSteps {
               depth,
               Kind.RUN,
               both(shown.apply(run.runbook()), run.mode().map(ChildMode::word)));
-      case Step.Block block -> {
-        add(block, depth, Kind.BLOCK, List.of(block.block()));
-        steps(block.steps(), depth + 1);
-      }
-      case Step.Group group -> {
-        add(group, depth, Kind.GROUP, List.of());
-        steps(group.steps(), depth + 1);
-      }
-      case Step.Loop loop -> {
-        add(
-            loop,
-            depth,
-            Kind.LOOP,
-            List.of(loop.as(), loop.in().text(), Integer.toString(loop.atMost())));
-        steps(loop.steps(), depth + 1);
-      }
-      case Step.Parallel parallel -> {
-        add(parallel, depth, Kind.PARALLEL, List.of());
-        steps(parallel.branches(), depth + 1);
-      }
+      case Step.Block block -> add(block, depth, Kind.BLOCK, List.of(block.block()));
+      case Step.Group group -> add(group, depth, Kind.GROUP, List.of());
+      case Step.Loop loop ->
+          add(
+              loop,
+              depth,
+              Kind.LOOP,
+              List.of(loop.as(), loop.in().text(), Integer.toString(loop.atMost())));
+      case Step.Parallel parallel -> add(parallel, depth, Kind.PARALLEL, List.of());
       case Step.Choose choose -> choose(choose, depth);
       case Step.Ask ask -> ask(ask, depth);
       case Step.Wait pause -> add(pause, depth, Kind.WAIT, List.of(shown.apply(pause.time())));

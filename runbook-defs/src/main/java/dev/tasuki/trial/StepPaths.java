@@ -98,7 +98,7 @@ public final class StepPaths {
             .map(probe -> runbook.facts(probe.action(), probe.with()))
             .ifPresent(asked -> put(path + "/probe", look, Optional.empty(), Optional.of(asked)));
       }
-      case Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> {}
+      case Step.Leaf _ -> {}
     }
     if (place.role() == Role.BODY) {
       Place lastly = new Place(place.prefix(), Role.FINALLY, place.depth());

@@ -1,5 +1,6 @@
 package dev.tasuki.outline;
 
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Gate;
@@ -32,18 +33,7 @@ final class Plan {
   }
 
   private static Step.Action action(Step.Head head, Cover cover, Optional<Undo> undo) {
-    return new Step.Action(
-        head,
-        "kubernetes.get",
-        new TreeMap<>(),
-        Optional.empty(),
-        new TreeMap<>(),
-        Optional.empty(),
-        cover,
-        Optional.empty(),
-        undo,
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(head, "kubernetes.get").cover(cover).undo(undo).build();
   }
 
   static Step undone(String name, Step... undo) {

@@ -5,7 +5,7 @@ import dev.tasuki.attempt.GateQuestion;
 import dev.tasuki.attempt.GateStep;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.definition.Cover;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Step;
 import dev.tasuki.json.Json;
 import dev.tasuki.run.RunView.PlannedStep;
@@ -62,20 +62,7 @@ final class Approvals {
           }
         });
     known.putAll(
-        run.inputs(
-            node,
-            new Step.Action(
-                action.head(),
-                action.action(),
-                ready,
-                Optional.empty(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Cover.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty())));
+        run.inputs(node, new ActionBuilder(action.head(), action.action()).with(ready).build()));
     shown.putAll(known);
     return new GateMemory.Part(
         node.path,

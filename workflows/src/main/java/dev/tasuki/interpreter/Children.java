@@ -4,7 +4,6 @@ import dev.tasuki.definition.ChildMode;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -156,7 +155,7 @@ final class Children {
     Optional<RunbookDefinition> definition =
         Optional.ofNullable(run.runbook.runbooks().get(step.runbook().text()));
     boolean partly = step.mode().filter(mode -> mode != ChildMode.EXECUTE).isPresent();
-    if (definition.filter(child -> partly || mayFinish(child)).isPresent()) {
+    if (definition.filter(child -> partly || Outline.of(child).mayFinish()).isPresent()) {
       definition
           .get()
           .outputs()
@@ -165,12 +164,6 @@ final class Children {
     }
     value.put("outcome", outcome);
     return value;
-  }
-
-  private static boolean mayFinish(RunbookDefinition child) {
-    return Outline.of(child).spots().stream()
-        .map(Spot::step)
-        .anyMatch(inside -> inside instanceof Step.Finish);
   }
 
   /** It never came to run. */

@@ -114,17 +114,7 @@ final class Forms {
       }
       choices = List.copyOf(list);
     }
-    return new Parameter(
-        parameter.name(),
-        parameter.type(),
-        parameter.of(),
-        parameter.description(),
-        parameter.optional(),
-        preset,
-        choices,
-        parameter.pattern(),
-        parameter.min(),
-        parameter.max());
+    return parameter.withValues(preset, choices);
   }
 
   /** Takes an answer that was checked. */

@@ -63,9 +63,8 @@ final class Guards {
     return switch (node.step) {
       case Step.Action _ -> run.tree.risk(node).atLeast(Risk.DISRUPTIVE);
       case Step.Run _ -> true;
-      case Step.Group _, Step.Loop _, Step.Parallel _, Step.Choose _, Step.Block _ ->
-          node.gate().isPresent();
-      case Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> false;
+      case Step.Composite _, Step.Block _ -> node.gate().isPresent();
+      case Step.Leaf _ -> false;
     };
   }
 

@@ -46,9 +46,8 @@ final class Premise {
                   || run.tree.risk(node).atLeast(Risk.DISRUPTIVE)
                   || !changed(Risk.REVERSIBLE));
       case Step.Run _ -> true;
-      case Step.Group _, Step.Loop _, Step.Parallel _, Step.Choose _, Step.Block _ ->
-          node.gate().isPresent();
-      case Step.Ask _, Step.Wait _, Step.Set _, Step.Assert _, Step.Finish _ -> false;
+      case Step.Composite _, Step.Block _ -> node.gate().isPresent();
+      case Step.Leaf _ -> false;
     };
   }
 

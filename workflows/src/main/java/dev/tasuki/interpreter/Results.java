@@ -24,14 +24,7 @@ final class Results {
   static boolean has(Step step) {
     return switch (step) {
       case Step.Action _, Step.Run _, Step.Block _, Step.Loop _, Step.Ask _ -> true;
-      case Step.Group _,
-          Step.Parallel _,
-          Step.Choose _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ ->
-          false;
+      case Step.Leaf _, Step.Composite _ -> false;
     };
   }
 
@@ -44,14 +37,7 @@ final class Results {
       case Step.Loop _ ->
           step.entered && step.items.isPresent() ? Optional.of(items(node)) : Optional.empty();
       case Step.Action _, Step.Run _, Step.Block _, Step.Ask _ -> step.value.map(Kept::read);
-      case Step.Group _,
-          Step.Parallel _,
-          Step.Choose _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ ->
-          Optional.empty();
+      case Step.Leaf _, Step.Composite _ -> Optional.empty();
     };
   }
 

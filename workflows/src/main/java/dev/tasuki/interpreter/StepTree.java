@@ -2,6 +2,7 @@ package dev.tasuki.interpreter;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.GuardUse;
@@ -231,13 +232,7 @@ final class StepTree {
       case Step.Block _ ->
           children(node, new Place(node.path + "/", Frame.block(node), node.depth + 1));
       case Step.Loop _ -> items(node);
-      case Step.Action _,
-          Step.Run _,
-          Step.Ask _,
-          Step.Wait _,
-          Step.Set _,
-          Step.Assert _,
-          Step.Finish _ -> {}
+      case Step.Leaf _ -> {}
     }
   }
 
@@ -295,18 +290,9 @@ final class StepTree {
     }
     if (action.undo().isEmpty() && facts(origin).inverse() instanceof Inverse.ByAction inverse) {
       Step.Action step =
-          new Step.Action(
-              head("undo"),
-              inverse.action(),
-              new TreeMap<>(inverse.with()),
-              Optional.empty(),
-              new TreeMap<>(),
-              Optional.empty(),
-              Cover.NONE,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty());
+          new ActionBuilder(head("undo"), inverse.action())
+              .with(new TreeMap<>(inverse.with()))
+              .build();
       Node node =
           new Node(
               origin.path + "/undo",

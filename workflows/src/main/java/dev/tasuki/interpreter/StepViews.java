@@ -71,7 +71,7 @@ final class StepViews {
     return new RunView.StepView(
         node.path,
         node.depth,
-        node.item() ? "item" : kind(node.step),
+        node.item() ? "item" : node.step.kind(),
         run.label(node),
         node.step instanceof Step.Action action ? action.action() : "",
         step.state,
@@ -79,22 +79,5 @@ final class StepViews {
         step.attempts,
         step.started,
         step.ended);
-  }
-
-  private static String kind(Step step) {
-    return switch (step) {
-      case Step.Action _ -> "action";
-      case Step.Group _ -> "steps";
-      case Step.Assert _ -> "assert";
-      case Step.Finish _ -> "finish";
-      case Step.Run _ -> "run";
-      case Step.Block _ -> "block";
-      case Step.Loop _ -> "foreach";
-      case Step.Parallel _ -> "parallel";
-      case Step.Choose _ -> "choose";
-      case Step.Ask _ -> "ask";
-      case Step.Wait _ -> "wait";
-      case Step.Set _ -> "set";
-    };
   }
 }

@@ -248,14 +248,7 @@ final class Walker implements Walk {
           case Step.Block block ->
               lists.advance(node, node.children, this) && blocks.leave(node, block);
           case Step.Group _ -> lists.advance(node, node.children, this);
-          case Step.Action _,
-              Step.Run _,
-              Step.Ask _,
-              Step.Wait _,
-              Step.Set _,
-              Step.Assert _,
-              Step.Finish _ ->
-              throw new IllegalStateException(node.path + " has no inside");
+          case Step.Leaf _ -> throw new IllegalStateException(node.path + " has no inside");
         };
     if (end) {
       run.over(node, StepState.DONE, step.detail);

@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.ChildMode;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
@@ -121,18 +122,7 @@ public final class Kinds {
   }
 
   public static Step.Action keeping(Step.Action step, String name, String expression) {
-    return new Step.Action(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        expressions(name, expression),
-        Optional.empty(),
-        step.cover(),
-        step.timeout(),
-        step.undo(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(step).keep(expressions(name, expression)).build();
   }
 
   public static Cover guarded(String... guards) {
@@ -159,12 +149,7 @@ public final class Kinds {
   }
 
   public static Cover gated(Cover cover) {
-    return new Cover(
-        Optional.of(Runbooks.gate(OnDenied.UNDO)),
-        cover.guards(),
-        cover.locks(),
-        cover.target(),
-        cover.lastly());
+    return cover.with(Runbooks.gate(OnDenied.UNDO));
   }
 
   /** A guard that reads, and lets pass what has {@code ok}. */
@@ -219,33 +204,13 @@ public final class Kinds {
   }
 
   public static Step.Action sealed(Step.Action step, String title) {
-    return new Step.Action(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.keep(),
-        Optional.of(new Template(title)),
-        step.cover(),
-        step.timeout(),
-        step.undo(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(step).evidence(Optional.of(new Template(title))).build();
   }
 
   public static Step.Action probed(Step.Action step, String happened) {
-    return new Step.Action(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.keep(),
-        Optional.empty(),
-        step.cover(),
-        step.timeout(),
-        step.undo(),
-        Optional.of(new Probe("look", new TreeMap<>(), new Expression(happened))),
-        Optional.empty());
+    return new ActionBuilder(step)
+        .probe(Optional.of(new Probe("look", new TreeMap<>(), new Expression(happened))))
+        .build();
   }
 
   /** The runbook, which is worth running as long as these guards hold. */

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.FinishOutcome;
@@ -105,102 +106,57 @@ public final class Runbooks {
   public static Step.Action action(String id, String action) {
     SortedMap<String, Object> with = new TreeMap<>();
     with.put("node", "n1");
-    return made(
-        head(id, OnFailure.HOLD),
-        action,
-        with,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(head(id, OnFailure.HOLD), action).with(with).build();
   }
 
   public static Step.Action with(Step.Action step, String name, Object value) {
     SortedMap<String, Object> with = new TreeMap<>(step.with());
     with.put(name, value);
-    return made(
-        step.head(), step.action(), with, step.until(), step.gate(), step.timeout(), step.undo());
+    return new ActionBuilder(step).with(with).build();
   }
 
   public static Step.Action onFailure(Step.Action step, OnFailure then) {
-    return made(
-        head(step.head().name(), then),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.gate(),
-        step.timeout(),
-        step.undo());
+    return step.copy(head(step.head().name(), then), step.cover());
   }
 
   public static Step.Action when(Step.Action step, String expression) {
     Step.Head head = step.head();
-    return made(
+    return step.copy(
         new Step.Head(
             head.name(),
             true,
             head.title(),
             Optional.of(new Expression(expression)),
             head.onFailure()),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.gate(),
-        step.timeout(),
-        step.undo());
+        step.cover());
   }
 
   public static Step.Action gated(Step.Action step) {
-    return made(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        Optional.of(gate(OnDenied.UNDO)),
-        step.timeout(),
-        step.undo());
+    return new ActionBuilder(step).cover(Cover.of(Optional.of(gate(OnDenied.UNDO)))).build();
   }
 
   public static Step.Action undoneBy(Step.Action step, Step... steps) {
-    return made(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.gate(),
-        step.timeout(),
-        Optional.of(new Undo.BySteps(List.of(steps))));
+    return new ActionBuilder(step).undo(Optional.of(new Undo.BySteps(List.of(steps)))).build();
   }
 
   public static Step.Action timeout(Step.Action step, String timeout) {
-    return made(
-        step.head(),
-        step.action(),
-        step.with(),
-        step.until(),
-        step.gate(),
-        Optional.of(new Template(timeout)),
-        step.undo());
+    return new ActionBuilder(step).timeout(Optional.of(new Template(timeout))).build();
   }
 
   public static Step.Action until(
       String id, String condition, String stable, String within, OnTimeout late) {
     Step.Action step = action(id, "look");
-    return made(
-        step.head(),
-        step.action(),
-        step.with(),
-        Optional.of(
-            new Until(
-                new Expression(condition),
-                new Template("20s"),
-                new Template(stable),
-                new Template(within),
-                Optional.of(new Expression("has(result.broken)")),
-                late)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(step)
+        .until(
+            Optional.of(
+                new Until(
+                    new Expression(condition),
+                    new Template("20s"),
+                    new Template(stable),
+                    new Template(within),
+                    Optional.of(new Expression("has(result.broken)")),
+                    late)))
+        .build();
   }
 
   public static Gate gate(OnDenied denied) {
@@ -250,28 +206,6 @@ public final class Runbooks {
 
   public static Step.Head head(String id, OnFailure then) {
     return new Step.Head(id, true, Optional.empty(), Optional.empty(), then);
-  }
-
-  private static Step.Action made(
-      Step.Head head,
-      String action,
-      SortedMap<String, Object> with,
-      Optional<Until> until,
-      Optional<Gate> gate,
-      Optional<Template> timeout,
-      Optional<Undo> undo) {
-    return new Step.Action(
-        head,
-        action,
-        with,
-        until,
-        new TreeMap<>(),
-        Optional.empty(),
-        Cover.of(gate),
-        timeout,
-        undo,
-        Optional.empty(),
-        Optional.empty());
   }
 
   private static Step.Group made(

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
@@ -51,18 +52,11 @@ final class BegunAnewTest extends OnTestServer {
             Optional.of(new Template("the update failed")),
             Optional.of("update"));
     Step.Action waits =
-        new Step.Action(
-            read.head(),
-            read.action(),
-            read.with(),
-            Optional.of(until),
-            new TreeMap<>(),
-            Optional.empty(),
-            read.cover(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        new ActionBuilder(read.head(), read.action())
+            .with(read.with())
+            .until(Optional.of(until))
+            .cover(read.cover())
+            .build();
     PinnedRunbook plain =
         Runbooks.of(
             Runbooks.with(task, "who", List.of("@sre")),
