@@ -4,6 +4,22 @@ import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.given.ChangedInputs;
+import dev.tasuki.interpreter.attempts.Attempts;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.StepBindings;
+import dev.tasuki.interpreter.forms.Forms;
+import dev.tasuki.interpreter.gates.Gatekeeper;
+import dev.tasuki.interpreter.guards.Guards;
+import dev.tasuki.interpreter.holds.HeldSteps;
+import dev.tasuki.interpreter.locks.Locks;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunViews;
+import dev.tasuki.interpreter.walking.Walker;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.AnswerRecord;
@@ -22,14 +38,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The machine that walks a run: an event comes in, orders go out, and everything it knows in
  * between is its {@link RunMemory}. It never waits, and asks no clock.
+ *
+ * <p>Each {@code check} changes nothing, and throws a {@link RunbookException} that says what is
+ * wrong.
  */
 public final class Interpreter {
   /**
@@ -43,23 +59,17 @@ public final class Interpreter {
   public static final int SEMANTICS = 3;
 
   private final Run run;
+  private final Guards guards;
   private final Gatekeeper gates;
-  private final Walker walker;
-  private final Unwinder unwinder;
-  private final Rest rest;
   private final Locks locks;
-  private final Premise premise;
-  private final AlertEnd alertEnd;
-  private final Clicks clicks;
+  private final Forms forms;
+  private final Attempts attempts;
+  private final Walker walker;
+  private final HeldSteps heldSteps;
+  private final RunViews views;
+  private final RunPause pause;
   private final Cancellation cancellation;
-  private final Desk desk;
-  private final HoldDesk holdDesk;
-  private final FormDesk formDesk;
-  private final Takeovers takeovers;
-  private final Returns returns;
-  private final Standstills standstills;
-  private final Releases releases;
-  private final Views views;
+  private final RunEnd end;
 
   /** Nothing new begins, so that another execution can go on from here. */
   private boolean resting;
@@ -67,37 +77,7 @@ public final class Interpreter {
   /** Fired while it rests. What they begin is left to the next execution, where they fire anew. */
   private final List<Event.TimerFired> fired = new ArrayList<>();
 
-  /** A run that has not started yet. */
-  public Interpreter(
-      PinnedRunbook runbook, Signed<StartRecord> start, RunReference reference, Instant now) {
-    this(runbook, start, reference, ofItself(start), now);
-  }
-
-  /** A run that has not started yet, and may have been reset, or be another run's child. */
-  public Interpreter(
-      PinnedRunbook runbook,
-      Signed<StartRecord> start,
-      RunReference reference,
-      Lineage lineage,
-      Instant now) {
-    this(runbook, start, reference, lineage, new RunMemory(), now);
-  }
-
-  /** A run that goes on from what it remembers. */
-  public Interpreter(
-      PinnedRunbook runbook,
-      Signed<StartRecord> start,
-      RunReference reference,
-      RunMemory memory,
-      Instant now) {
-    this(runbook, start, reference, ofItself(start), memory, now);
-  }
-
-  private static Lineage ofItself(Signed<StartRecord> start) {
-    return new Lineage(Optional.empty(), start.body().at());
-  }
-
-  /** A run that goes on from what it remembers, and may have been reset, or be another's child. */
+  /** A run that goes on from what it remembers, which is nothing before it has started. */
   public Interpreter(
       PinnedRunbook runbook,
       Signed<StartRecord> start,
@@ -106,67 +86,18 @@ public final class Interpreter {
       RunMemory memory,
       Instant now) {
     this.run = new Run(runbook, start, reference, lineage, memory, now);
-    Holds holds = new Holds(run);
-    Ends ends = new Ends(run, holds);
-    Loops loops = new Loops(run, ends, new Lists(run));
-    Approvals approvals = new Approvals(run, new Foresight(run, loops));
-    Places places = new Places(run, ends);
-    this.locks = new Locks(run, holds);
-    Guards guards = new Guards(run, holds);
-    this.premise = guards.premise();
-    Children children = new Children(run, holds, ends);
-    this.gates = new Gatekeeper(run, holds, approvals, places, premise);
-    this.alertEnd = new AlertEnd(run, gates);
-    this.standstills = new Standstills(run, holds, ends);
-    Actions actions = new Actions(run, holds, gates, guards, approvals, ends, locks, standstills);
-    Resets resets = new Resets(run, holds, gates, locks);
-    Setbacks setbacks = new Setbacks(run, holds, gates, actions, ends, resets, standstills);
-    this.releases = new Releases(run, standstills, actions, setbacks);
-    Pauses pauses = new Pauses(run, ends);
-    this.unwinder = new Unwinder(run, holds, locks, this::advance, this::quiet);
-    Leaving leaving = new Leaving(run, unwinder);
-    Forms forms = new Forms(run, holds, ends);
-    Tasks tasks = new Tasks(run, holds, ends, forms, actions);
-    this.rest = new Rest(run, holds, gates, forms, tasks, locks, leaving, standstills);
-    Lateness lateness = new Lateness(run, holds, ends, rest);
-    Judge judge = new Judge(run, holds, ends);
-    this.walker =
-        new Walker(
-            run, gates, ends, actions, judge, pauses, forms, places, locks, guards, children, loops,
-            lateness, leaving);
+    this.guards = new Guards(run);
+    this.gates = new Gatekeeper(run, guards);
+    this.locks = new Locks(run, gates);
+    this.forms = new Forms(run);
+    this.attempts = new Attempts(run, gates, guards, locks, forms);
+    this.walker = new Walker(run, gates, guards, locks, forms, attempts);
+    this.heldSteps = new HeldSteps(run, gates, attempts, walker.unwinder());
+    this.views = new RunViews(run, gates, forms, heldSteps);
+    this.pause = new RunPause(run);
     this.cancellation = new Cancellation(run);
-    this.clicks = new Clicks(run);
-    this.desk = new Desk(run, clicks, gates);
-    Ways ways = new Ways(run);
-    this.holdDesk =
-        new HoldDesk(
-            run,
-            clicks,
-            ways,
-            new Retries(run, ways, gates, actions, setbacks, resets, unwinder, releases),
-            new ByHand(run, ways, actions, unwinder),
-            ends,
-            releases);
-    this.formDesk = new FormDesk(run, clicks, forms, tasks);
-    this.takeovers = new Takeovers(run, clicks, gates, locks);
-    this.returns =
-        new Returns(
-            run,
-            gates,
-            actions,
-            setbacks,
-            pauses,
-            forms,
-            tasks,
-            places,
-            locks,
-            children,
-            lateness,
-            ends,
-            standstills,
-            releases,
-            cancellation);
-    this.views = new Views(run);
+    this.end = new RunEnd(run, gates, guards, locks, walker, walker.unwinder());
+    run.receivers.checkComplete();
   }
 
   /**
@@ -189,16 +120,11 @@ public final class Interpreter {
 
   /** Whether another run is awaited, which may take as long as it likes. */
   public boolean awaitsChildren() {
-    return run.memory.pending.values().stream()
-        .anyMatch(pending -> pending.purpose() == Purpose.CHILD);
+    return !run.children().isEmpty();
   }
 
   private boolean advance(Node node) {
     return run.paused() ? run.step(node).over() : walker.advance(node);
-  }
-
-  private boolean quiet(Node node) {
-    return rest.quiet(node);
   }
 
   public RunMemory memory() {
@@ -225,80 +151,54 @@ public final class Interpreter {
   /** Whether the step of a path runs now. */
   public boolean runs(String path) {
     StepMemory step = run.memory.steps.get(path);
-    return step != null && step.state == StepState.RUNNING;
+    return step != null && step.state() == StepState.RUNNING;
   }
 
   public RunState state() {
     return views.state();
   }
 
-  /**
-   * Whether a decision may be counted; changes nothing.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying what is wrong with it
-   */
+  /** Whether a decision may be counted. */
   public void check(DecisionRecord decision, Instant now) {
-    desk.check(decision, now);
+    gates.check(decision, now, false);
   }
 
-  /**
-   * The same for a decision that was left while no worker answered.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying what is wrong with it
-   */
+  /** The same for a decision that was left while no worker answered. */
   public void checkLate(DecisionRecord decision, Instant now) {
-    desk.checkLate(decision, now);
+    gates.check(decision, now, true);
   }
 
-  /**
-   * Whether a command may be carried out; changes nothing.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying what is wrong with it
-   */
+  /** Whether a command may be carried out. */
   public void check(CommandRecord command) {
-    holdDesk.check(command);
+    heldSteps.check(command);
   }
 
   /**
    * Whether the inputs that a command changes fit the action; only for a command that is new, since
    * another release may say something else.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying everything that is wrong with them
    */
   public void checkInputs(CommandRecord command, Catalogue catalogue) {
-    holdDesk.checkInputs(command, new ChangedInputs(catalogue));
+    heldSteps.checkInputs(command, new ChangedInputs(catalogue));
   }
 
-  /**
-   * Whether an answer to a form may be taken; changes nothing.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying everything that is wrong with it
-   */
+  /** Whether an answer to a form may be taken. */
   public void check(AnswerRecord answer, Instant now) {
-    formDesk.check(answer, now);
+    forms.check(answer, now);
   }
 
-  /**
-   * Whether a lock may be taken from the run; changes nothing.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying what is wrong with it
-   */
+  /** Whether a lock may be taken from the run. */
   public void check(TakeRecord take) {
-    takeovers.check(take);
+    locks.check(take);
   }
 
-  /**
-   * Whether an order to pause or resume this run counts; changes nothing.
-   *
-   * @throws dev.tasuki.problem.RunbookException saying what is wrong with it
-   */
+  /** Whether an order to pause or resume this run counts. */
   public void check(SwitchRecord order) {
-    standstills.check(order);
+    pause.check(order);
   }
 
   /** What a person was told of a click that has been counted. */
   public Optional<String> told(String clickId, Person person) {
-    return clicks.told(clickId, person);
+    return run.clicks.told(clickId, person);
   }
 
   /** Something that people should know of the run, beside its steps. */
@@ -312,7 +212,7 @@ public final class Interpreter {
    * @param now when it happened; never earlier than the event before
    * @return what is to be done, in order
    */
-  public List<Order> handle(Event event, Instant now) {
+  public List<RunOrder> handle(Event event, Instant now) {
     run.now = now;
     run.orders.clear();
     if (run.memory.outcome.isEmpty()) {
@@ -330,6 +230,7 @@ public final class Interpreter {
     return List.copyOf(run.orders);
   }
 
+  /** Hands the event to the one who goes on with it. */
   private void take(Event event) {
     switch (event) {
       case Event.Started started -> {
@@ -338,56 +239,40 @@ public final class Interpreter {
         run.memory.durationFrom = Optional.of(run.now);
       }
       case Event.Continued _ -> run.startTimersAgain();
-      case Event.Answered answered -> returns.answered(answered);
-      case Event.Failed failed -> returns.failed(failed);
-      case Event.TimerFired fired -> returns.fired(fired);
-      case Event.Decided decided -> {
-        DecisionRecord decision = decided.decision().body();
-        if (told(decision.clickId(), decision.person()).isEmpty()) {
-          desk.decided(decided.decision());
-        }
-      }
-      case Event.Commanded commanded -> {
-        CommandRecord command = commanded.command().body();
-        if (told(command.clickId(), command.person()).isEmpty()) {
-          standstills.forget(command.step());
-          holdDesk.carryOut(commanded.command());
-        }
-      }
-      case Event.SwitchLifted _ -> releases.lifted();
+      case Event.Answered answered -> run.receivers.answered(answered.id(), answered.answer());
+      case Event.Failed failed -> run.receivers.failed(failed.id(), failed.failure());
+      case Event.TimerFired timer -> run.receivers.answered(timer.id(), timer);
+      case Event.Decided decided -> gates.decided(decided.decision());
+      case Event.Commanded commanded -> heldSteps.carryOut(commanded.command());
+      case Event.SwitchLifted _ -> attempts.lifted();
       case Event.Switched switched -> {
-        standstills.turn(switched.order());
-        releases.lifted();
+        pause.turn(switched.order());
+        attempts.lifted();
       }
       case Event.LockTold told -> locks.told(told.news());
-      case Event.LockTaken taken -> {
-        TakeRecord take = taken.take().body();
-        if (told(take.clickId(), take.person()).isEmpty()) {
-          takeovers.carryOut(take);
-        }
-      }
-      case Event.ChildEnded ended -> returns.ended(ended);
-      case Event.FormAnswered answered -> formDesk.take(answered.answer());
-      case Event.AlertResolved resolved -> alertEnd.heard(resolved.at());
+      case Event.LockTaken taken -> locks.taken(taken.take().body());
+      case Event.ChildEnded ended -> run.receivers.answered(ended.id(), ended);
+      case Event.FormAnswered answered -> forms.take(answered.answer(), attempts::answered);
+      case Event.AlertResolved resolved -> gates.alertResolved(resolved.at());
       case Event.LeaveRequested leave ->
           run.stop(RunState.ABORTED, "Left as it is: " + Run.cut(leave.reason(), 300), false);
       case Event.CancelRequested cancel -> {
         cancellation.asked(cancel.reason());
         resting = false;
-        fired.forEach(returns::fired);
+        fired.forEach(this::take);
         fired.clear();
       }
     }
   }
 
-  /** As far as it goes without a new event. */
+  /** After every event: walks on with the steps that it has freed, as far as they get. */
   private void go() {
     if (run.memory.started.isEmpty()) {
       return;
     }
     do {
       run.again = false;
-      if (run.memory.ending.isEmpty() && !run.paused() && premise.advance(walker)) {
+      if (run.memory.ending.isEmpty() && !run.paused() && guards.advancePremise(walker)) {
         gates.premiseRead();
       }
       if (run.memory.ending.isEmpty() && advance(run.tree.root())) {
@@ -398,14 +283,14 @@ public final class Interpreter {
       locks.sweep();
     }
     if (run.memory.ending.isPresent()) {
-      leave();
+      end.leave();
     }
   }
 
   /** What was to be done is done; a run that cannot say what it gives has failed all the same. */
   private void atEnd() {
-    if (run.rehearsal.begun()) {
-      run.end(RunState.DONE, run.rehearsal.summary(), false);
+    if (run.dryRun.begun()) {
+      run.end(RunState.DONE, run.dryRun.summary(), false);
       return;
     }
     try {
@@ -413,87 +298,14 @@ public final class Interpreter {
       run.memory.outputs =
           Optional.of(
               Kept.write(
-                  Blocks.outputs(
+                  StepBindings.evaluate(
                       run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
-      String message = run.rehearsal.on() ? run.rehearsal.summary() : "Every step is done.";
+      String message = run.dryRun.on() ? run.dryRun.summary() : "Every step is done.";
       run.end(RunState.DONE, message, false);
     } catch (RunbookException e) {
       String why = e.error().id() + " the outputs have no value: " + e.getMessage();
       run.end(RunState.FAILED, "Every step is done, but " + why, false);
     }
-  }
-
-  private void leave() {
-    if (!run.memory.unwinding) {
-      premise.drop(rest::quiet);
-      if (!rest.quiet(run.tree.root())) {
-        return;
-      }
-      run.memory.unwinding = true;
-      run.tree.body().stream().filter(n -> n.gate().isPresent()).forEach(this::closeOpen);
-    }
-    RunMemory.Ending ending = run.memory.ending.orElseThrow();
-    boolean over = ending.leave() ? unwinder.quiet() : unwinder.advance(ending.undo());
-    // A call that is under way dies with the run, and a review must be asked for.
-    if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
-      finish(ending);
-    }
-  }
-
-  private void closeOpen(Node node) {
-    GateMemory gate = run.gate(node);
-    if (gate.state == GateMemory.State.OPEN || gate.state == GateMemory.State.PREPARING) {
-      gates.close(node);
-    }
-  }
-
-  private void finish(RunMemory.Ending ending) {
-    run.leaveInside(run.tree.root());
-    for (StepMemory step : run.memory.steps.values()) {
-      step.lateTimer.ifPresent(run::dropTimer);
-      step.hold = Optional.empty();
-      if (step.phase instanceof Phase.Holding) {
-        step.phase = new Phase.Over();
-        step.state = step.unknown ? StepState.UNKNOWN : StepState.FAILED;
-      }
-    }
-    String message = ending.message();
-    if (ending.leave()) {
-      List<String> left = changed();
-      message += left.isEmpty() ? " Nothing was changed." : " Left as is: " + left;
-    }
-    run.memory.message = Run.cut(message, 1000);
-    run.memory.outcome = Optional.of(ending.outcome());
-    run.memory.ended = Optional.of(run.now);
-    locks.freeAll();
-    run.orders.add(
-        new Order.Finish(ending.outcome(), run.memory.message, outputs(), unwinder.left()));
-  }
-
-  /** Paths of what was changed, in children too. */
-  private List<String> changed() {
-    List<String> changed = new ArrayList<>();
-    for (RunMemory.Undoable entry : run.memory.stack) {
-      StepMemory step = run.step(run.tree.node(entry.path));
-      switch (entry.kind) {
-        case UNDO -> {
-          if (Unwinder.needed(step)) {
-            changed.add(entry.path);
-          }
-        }
-        case CHILD -> step.left.forEach(path -> changed.add(entry.path + "/" + path));
-        case FINALLY -> {}
-      }
-    }
-    return changed;
-  }
-
-  private SortedMap<String, Object> outputs() {
-    SortedMap<String, Object> outputs = new TreeMap<>();
-    if (run.memory.outputs.orElse("") instanceof Map<?, ?> map) {
-      map.forEach((name, value) -> outputs.put(String.valueOf(name), value));
-    }
-    return outputs;
   }
 
   private void countIdle() {

@@ -2,9 +2,10 @@
  * What a run does next: a pure machine that takes events and gives orders, and the view that it
  * makes of itself for people.
  *
- * <p>Enter by {@link dev.tasuki.interpreter.Interpreter}. No clock, no randomness, no threads, no
- * input or output, and nothing of Temporal comes in; state is one record of data, {@link
- * dev.tasuki.interpreter.RunMemory}.
+ * <p>Enter by {@link dev.tasuki.interpreter.Interpreter}. It hands each event to one subject, and
+ * then walks on. Each subject is a package with one public class, its door; {@code
+ * docs/changing-workflows.md} lists them. No clock, no randomness, no threads, no input or output,
+ * and nothing of Temporal comes in.
  */
 @NullMarked
 package dev.tasuki.interpreter;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.interpreter.CallKind;
-import dev.tasuki.interpreter.Order;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import io.temporal.activity.ActivityCancellationType;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
@@ -33,7 +33,7 @@ final class ActivityPolicies {
   private ActivityPolicies() {}
 
   /** By which a call is made. Policy stands in the memory of each worker, beside the run. */
-  static ActivityStub stub(Order.Call call) {
+  static ActivityStub stub(RunOrder.Call call) {
     return call.kind() == CallKind.POLICY
         ? Workflow.newUntypedLocalActivityStub(
             LocalActivityOptions.newBuilder()
@@ -47,7 +47,7 @@ final class ActivityPolicies {
         : Workflow.newUntypedActivityStub(of(call));
   }
 
-  static ActivityOptions of(Order.Call call) {
+  static ActivityOptions of(RunOrder.Call call) {
     return switch (call.kind()) {
       case CHANGE ->
           ActivityOptions.newBuilder()
@@ -67,7 +67,7 @@ final class ActivityPolicies {
   }
 
   /** Hands work where the credentials of their place are; everything else where the run is. */
-  private static String queue(Order.Call call) {
+  private static String queue(RunOrder.Call call) {
     return call.input() instanceof ActionCall action
         ? action.target().pool().map(TaskQueues::ofPool).orElse(TaskQueues.DEFAULT)
         : TaskQueues.DEFAULT;

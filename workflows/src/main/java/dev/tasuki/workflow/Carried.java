@@ -1,7 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.Lineage;
-import dev.tasuki.interpreter.RunMemory;
+import dev.tasuki.interpreter.state.RunMemory;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.interpreter.CallFailure;
-import dev.tasuki.interpreter.Event;
-import dev.tasuki.interpreter.Order;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
@@ -32,7 +32,7 @@ final class ChildRuns {
    * @param begun is run once the child can be told something
    */
   static void begin(
-      Order.StartChild order,
+      RunOrder.StartChild order,
       boolean announce,
       Optional<Lineage> parent,
       Optional<RunTags> tags,
@@ -86,7 +86,7 @@ final class ChildRuns {
     }
   }
 
-  private static Event ended(Order.StartChild order, RunOutcome outcome) {
+  private static Event ended(RunOrder.StartChild order, RunOutcome outcome) {
     return new Event.ChildEnded(
         order.id(),
         order.start().workflowId(),
@@ -96,7 +96,7 @@ final class ChildRuns {
         outcome.left());
   }
 
-  private static Event failed(Order.StartChild order, RuntimeException failure) {
+  private static Event failed(RunOrder.StartChild order, RuntimeException failure) {
     return switch (failure.getCause()) {
       case ApplicationFailure reported when reported.getDetails().getSize() > 0 ->
           ended(order, reported.getDetails().get(0, RunOutcome.class));
@@ -111,7 +111,8 @@ final class ChildRuns {
     };
   }
 
-  private static ChildWorkflowOptions options(Order.StartChild order, SearchAttributes attributes) {
+  private static ChildWorkflowOptions options(
+      RunOrder.StartChild order, SearchAttributes attributes) {
     StartRecord start = order.start();
     return ChildWorkflowOptions.newBuilder()
         .setWorkflowId(start.workflowId())

@@ -1,7 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.FailureDetails;
-import dev.tasuki.interpreter.CallFailure;
+import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.Values;

@@ -3,9 +3,9 @@ package dev.tasuki.workflow;
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.interpreter.Event;
 import dev.tasuki.interpreter.Interpreter;
-import dev.tasuki.interpreter.Order;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -38,7 +38,7 @@ final class RunHandlers implements RunOperations {
   private final Signatures signatures;
   private final LiveLines lines;
   private final Consumer<Event> inbox;
-  private final Consumer<List<Order>> heard;
+  private final Consumer<List<RunOrder>> heard;
 
   /**
    * The handlers of a run.
@@ -52,7 +52,7 @@ final class RunHandlers implements RunOperations {
       Signatures signatures,
       LiveLines lines,
       Consumer<Event> inbox,
-      Consumer<List<Order>> heard) {
+      Consumer<List<RunOrder>> heard) {
     this.run = run;
     this.signatures = signatures;
     this.lines = lines;

@@ -5,13 +5,13 @@ import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
-import dev.tasuki.interpreter.CallFailure;
-import dev.tasuki.interpreter.CallKind;
-import dev.tasuki.interpreter.Event;
-import dev.tasuki.interpreter.Glance;
 import dev.tasuki.interpreter.Interpreter;
-import dev.tasuki.interpreter.Order;
-import dev.tasuki.interpreter.RunMarkdown;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.run.RunState;
 import dev.tasuki.signature.Verifier;
@@ -46,7 +46,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private static final String SEMANTICS = "tasuki-semantics";
 
   private final Deque<Event> inbox = new ArrayDeque<>();
-  private final Deque<Order> orders = new ArrayDeque<>();
+  private final Deque<RunOrder> orders = new ArrayDeque<>();
   private final SortedMap<String, CancellationScope> scopes = new TreeMap<>();
   private final LiveLines lines = new LiveLines();
   private final Succession succession = new Succession();
@@ -220,13 +220,13 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     fine.announcements().changed();
   }
 
-  private void obey(Order order) {
+  private void obey(RunOrder order) {
     switch (order) {
-      case Order.Call call -> call(call);
-      case Order.StartTimer timer -> start(timer);
-      case Order.CancelTimer timer -> cancel(timer.id());
-      case Order.CancelCall call -> cancel(call.id());
-      case Order.StartChild child -> {
+      case RunOrder.Call call -> call(call);
+      case RunOrder.StartTimer timer -> start(timer);
+      case RunOrder.CancelTimer timer -> cancel(timer.id());
+      case RunOrder.CancelCall call -> cancel(call.id());
+      case RunOrder.StartChild child -> {
         portions.send();
         begin(
             child.id(),
@@ -239,13 +239,13 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                     () -> begun(child),
                     inbox::add));
       }
-      case Order.LeaveChild child -> leave(child);
-      case Order.SwitchChild child ->
+      case RunOrder.LeaveChild child -> leave(child);
+      case RunOrder.SwitchChild child ->
           tell(child.workflowId(), SwitchesWorkflow.SWITCHED, child.order());
-      case Order.TellAlertOver child ->
+      case RunOrder.TellAlertOver child ->
           tell(child.workflowId(), RunOperations.ALERT_RESOLVED, child.at());
-      case Order.ReleaseLock lock -> release(lock);
-      case Order.Finish finish ->
+      case RunOrder.ReleaseLock lock -> release(lock);
+      case RunOrder.Finish finish ->
           outcome =
               Optional.of(
                   new RunOutcome(
@@ -254,10 +254,10 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   /** What this run heard of the alert before its child was there to hear it. */
-  private void begun(Order.StartChild child) {
+  private void begun(RunOrder.StartChild child) {
     interpreter()
         .alertResolved()
-        .ifPresent(at -> orders.add(new Order.TellAlertOver(child.start().workflowId(), at)));
+        .ifPresent(at -> orders.add(new RunOrder.TellAlertOver(child.start().workflowId(), at)));
   }
 
   private Optional<Lineage> forChild(boolean awaited) {
@@ -276,7 +276,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   /** A lock that has ended has nothing to be given back. */
-  private void release(Order.ReleaseLock lock) {
+  private void release(RunOrder.ReleaseLock lock) {
     String key = lock.key();
     switch (started) {
       case Started.Fine fine -> {
@@ -304,7 +304,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   /** One that has not begun has nothing to leave. */
-  private void leave(Order.LeaveChild child) {
+  private void leave(RunOrder.LeaveChild child) {
     try {
       Workflow.newUntypedExternalWorkflowStub(child.workflowId())
           .signal(RunOperations.LEAVE, "the run that started it was aborted");
@@ -313,7 +313,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     }
   }
 
-  private void call(Order.Call call) {
+  private void call(RunOrder.Call call) {
     portions.send();
     begin(
         call.id(),
@@ -330,14 +330,14 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                     }));
   }
 
-  private Event failed(Order.Call call, CallFailure failure) {
+  private Event failed(RunOrder.Call call, CallFailure failure) {
     if (call.kind() == CallKind.CHANGE && failure.unknown() && !WorkflowUnsafe.isReplaying()) {
       watcher.outcomeUnknown(call.activity());
     }
     return new Event.Failed(call.id(), failure);
   }
 
-  private void start(Order.StartTimer timer) {
+  private void start(RunOrder.StartTimer timer) {
     TimerOptions options = TimerOptions.newBuilder().setSummary(timer.summary()).build();
     begin(
         timer.id(),
@@ -364,7 +364,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   /** What people said shows, also where nothing follows of it. */
-  private void heard(List<Order> what) {
+  private void heard(List<RunOrder> what) {
     orders.addAll(what);
     heard = true;
   }

@@ -2,7 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
-import dev.tasuki.interpreter.RunMemory;
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.StartRecord;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflow;
 
-import dev.tasuki.interpreter.Event;
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.json.Json;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Workflow;

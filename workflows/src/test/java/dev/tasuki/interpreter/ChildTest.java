@@ -14,6 +14,7 @@ import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunState;
@@ -45,7 +46,7 @@ final class ChildTest {
                 check(
                     "sane", "steps.sub.count == 3 && steps.sub.outcome == 'done'", OnFailure.UNDO))
             .go();
-    Order.StartChild child = world.children.getFirst();
+    RunOrder.StartChild child = world.children.getFirst();
     assertThat(child.start().workflowId()).isEqualTo(World.ID + ":sub");
     assertThat(child.start().requester()).isEqualTo(World.REQUESTER);
     assertThat(child.start().mode()).isEqualTo(Mode.EXECUTE);

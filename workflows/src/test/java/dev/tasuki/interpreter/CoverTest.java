@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
@@ -89,7 +90,7 @@ final class CoverTest {
             .hangs("mail")
             .go();
     assertThat(world.made)
-        .extracting(Order.Call::activity)
+        .extracting(RunOrder.Call::activity)
         .containsSubsequence("look", "tasuki.lock", "tasuki.lock", "cordon", "mail");
     assertThat(world.released).containsExactly("prod-a/fleet", "prod-a/nodes");
     world.ends("mail").ended(RunState.DONE);

@@ -17,6 +17,7 @@ import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
+import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;

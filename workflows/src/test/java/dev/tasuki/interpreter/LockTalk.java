@@ -3,6 +3,8 @@ package dev.tasuki.interpreter;
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,14 +12,14 @@ import java.util.Optional;
 /** What a run asks of locks, and what they tell it. */
 final class LockTalk {
   private final RunReference run;
-  private final List<Order.Call> made;
+  private final List<RunOrder.Call> made;
 
   /**
    * Those of a run.
    *
    * @param made all its calls so far
    */
-  LockTalk(RunReference run, List<Order.Call> made) {
+  LockTalk(RunReference run, List<RunOrder.Call> made) {
     this.run = run;
     this.made = made;
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.StepState;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.PageRequest;
+import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.BrokenGate;

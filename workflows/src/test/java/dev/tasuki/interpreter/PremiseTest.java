@@ -10,6 +10,8 @@ import static dev.tasuki.interpreter.Runbooks.gatedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.DecisionRecord;
@@ -41,7 +43,7 @@ final class PremiseTest {
     World world = World.of(REPLACE).says("look", "ok", false).go();
     world.hasRan().ended(RunState.NO_ACTION);
     assertThat(world.finish().message()).contains("the fleet is too small");
-    assertThat(world.made).extracting(Order.Call::kind).doesNotContain(CallKind.LOOK);
+    assertThat(world.made).extracting(RunOrder.Call::kind).doesNotContain(CallKind.LOOK);
   }
 
   @Test

@@ -1,5 +1,9 @@
 package dev.tasuki.interpreter;
 
+import dev.tasuki.attempt.Lineage;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.AlertOrigin;
@@ -17,6 +21,8 @@ import java.util.SortedMap;
  * outside.
  */
 final class Rebuilt {
+  private static final Lineage LINEAGE = new Lineage(Optional.empty(), World.BEGIN);
+
   private final PinnedRunbook runbook;
   private final Signed<StartRecord> start;
   private Interpreter machine;
@@ -41,7 +47,8 @@ final class Rebuilt {
                 alert,
                 World.BEGIN,
                 Optional.of(World.BUNDLE)));
-    this.machine = new Interpreter(runbook, start, World.RUN, World.BEGIN);
+    this.machine =
+        new Interpreter(runbook, start, World.RUN, LINEAGE, new RunMemory(), World.BEGIN);
   }
 
   /** As it is until the next event. */
@@ -49,11 +56,11 @@ final class Rebuilt {
     return machine;
   }
 
-  List<Order> handle(Event event, Instant now) {
+  List<RunOrder> handle(Event event, Instant now) {
     // One that rests is in its last moments: it knows that, and its memory does not.
     if (!machine.resting()) {
       RunMemory memory = Json.read(Json.write(machine.memory()), RunMemory.class);
-      machine = new Interpreter(runbook, start, World.RUN, memory, now);
+      machine = new Interpreter(runbook, start, World.RUN, LINEAGE, memory, now);
     }
     return machine.handle(event, now);
   }

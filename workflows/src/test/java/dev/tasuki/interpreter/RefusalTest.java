@@ -7,6 +7,7 @@ import static dev.tasuki.interpreter.Runbooks.timeout;
 import static dev.tasuki.interpreter.Runbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Verdict;

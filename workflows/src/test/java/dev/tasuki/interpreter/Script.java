@@ -15,6 +15,8 @@ import dev.tasuki.attempt.Standstill;
 import dev.tasuki.attempt.SwitchWaits;
 import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Target;
 import java.time.Duration;
@@ -31,7 +33,7 @@ abstract class Script<W> {
   private final SortedMap<String, Deque<Reply>> script = new TreeMap<>();
   private GatePolicy policy =
       new GatePolicy(List.of(List.of("@sre", "@dba")), Duration.ofMinutes(30), Duration.ofHours(1));
-  final List<Order.Call> made = new ArrayList<>();
+  final List<RunOrder.Call> made = new ArrayList<>();
 
   /** Locks that somebody else has. */
   final List<String> busy = new ArrayList<>();
@@ -188,7 +190,7 @@ abstract class Script<W> {
     return reply(activity, new Reply.Silence());
   }
 
-  Reply replyTo(Order.Call call) {
+  Reply replyTo(RunOrder.Call call) {
     Deque<Reply> scripted = script.get(call.activity());
     if (scripted != null && !scripted.isEmpty()) {
       return scripted.removeFirst();

@@ -6,6 +6,8 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.DigestTree;
 import dev.tasuki.attempt.GateProof;
 import dev.tasuki.attempt.GateStep;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
@@ -17,7 +19,7 @@ abstract class Seen<W> extends Script<W> {
   abstract RunView view();
 
   /** Empty while it has not ended. */
-  abstract Optional<Order.Finish> finished();
+  abstract Optional<RunOrder.Finish> finished();
 
   /** What a hand looks at: whether the question that was answered covers a step. */
   static boolean covers(GateProof proof, GateStep step) {

@@ -3,6 +3,7 @@ package dev.tasuki.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
 import dev.tasuki.pinned.PinnedRunbook;

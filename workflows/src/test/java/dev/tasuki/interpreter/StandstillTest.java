@@ -8,6 +8,8 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Standstill;
 import dev.tasuki.attempt.SwitchWait;
 import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;

@@ -14,6 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.WayOn;

@@ -16,6 +16,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;

@@ -8,6 +8,9 @@ import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -51,17 +54,17 @@ final class World extends Seen<World> {
   private final Papers papers = new Papers(RUN, this::view, () -> this.now);
   private final LockTalk locks = new LockTalk(RUN, made);
   private final Timers timers = new Timers();
-  private final Deque<Order.Call> calls = new ArrayDeque<>();
-  final List<Order.Call> silent = new ArrayList<>();
-  final List<Order.StartTimer> started = new ArrayList<>();
+  private final Deque<RunOrder.Call> calls = new ArrayDeque<>();
+  final List<RunOrder.Call> silent = new ArrayList<>();
+  final List<RunOrder.StartTimer> started = new ArrayList<>();
   final List<String> cancelled = new ArrayList<>();
-  final List<Order.StartChild> children = new ArrayList<>();
+  final List<RunOrder.StartChild> children = new ArrayList<>();
   final List<String> released = new ArrayList<>();
-  final List<Order.SwitchChild> told = new ArrayList<>();
+  final List<RunOrder.SwitchChild> told = new ArrayList<>();
   final List<String> left = new ArrayList<>();
   final List<String> toldOfAlert = new ArrayList<>();
   private final Rebuilt machine;
-  private Optional<Order.Finish> finish = Optional.empty();
+  private Optional<RunOrder.Finish> finish = Optional.empty();
   private Instant now = BEGIN;
 
   World(PinnedRunbook runbook, Mode mode) {
@@ -118,32 +121,32 @@ final class World extends Seen<World> {
   }
 
   private void handle(Event event) {
-    for (Order order : machine.handle(event, now)) {
+    for (RunOrder order : machine.handle(event, now)) {
       assertThat(finish).as("orders after the end").isEmpty();
       switch (order) {
-        case Order.Call call -> {
+        case RunOrder.Call call -> {
           made.add(call);
           calls.add(call);
         }
-        case Order.StartTimer timer -> {
+        case RunOrder.StartTimer timer -> {
           started.add(timer);
           timers.start(timer.id(), now.plus(timer.duration()));
         }
-        case Order.CancelTimer timer -> timers.cancel(timer.id());
-        case Order.CancelCall call -> cancelled.add(call.id());
-        case Order.StartChild child -> children.add(child);
-        case Order.LeaveChild child -> left.add(child.workflowId());
-        case Order.SwitchChild child -> told.add(child);
-        case Order.TellAlertOver child -> toldOfAlert.add(child.workflowId());
-        case Order.ReleaseLock lock -> released.add(lock.key());
-        case Order.Finish end -> finish = Optional.of(end);
+        case RunOrder.CancelTimer timer -> timers.cancel(timer.id());
+        case RunOrder.CancelCall call -> cancelled.add(call.id());
+        case RunOrder.StartChild child -> children.add(child);
+        case RunOrder.LeaveChild child -> left.add(child.workflowId());
+        case RunOrder.SwitchChild child -> told.add(child);
+        case RunOrder.TellAlertOver child -> toldOfAlert.add(child.workflowId());
+        case RunOrder.ReleaseLock lock -> released.add(lock.key());
+        case RunOrder.Finish end -> finish = Optional.of(end);
       }
     }
   }
 
   private World answerCalls() {
     while (!calls.isEmpty()) {
-      Order.Call call = calls.removeFirst();
+      RunOrder.Call call = calls.removeFirst();
       switch (replyTo(call)) {
         case Reply.Says says -> {
           handle(new Event.Answered(call.id(), says.answer()));
@@ -189,24 +192,24 @@ final class World extends Seen<World> {
 
   /** The last child comes to its end. */
   World childEnds(RunState outcome, SortedMap<String, Object> outputs, String... left) {
-    Order.StartChild child = children.getLast();
+    RunOrder.StartChild child = children.getLast();
     return after(
         new Event.ChildEnded(
             child.id(), child.start().workflowId(), outcome, "so", outputs, List.of(left)));
   }
 
-  Order.Finish finish() {
+  RunOrder.Finish finish() {
     return finish.orElseThrow();
   }
 
   /** The silent call of an activity comes to its end after all. */
   World ends(String activity, CallFailure failure) {
-    Order.Call call = takeSilent(activity);
+    RunOrder.Call call = takeSilent(activity);
     return after(new Event.Failed(call.id(), failure));
   }
 
   World ends(String activity) {
-    Order.Call call = takeSilent(activity);
+    RunOrder.Call call = takeSilent(activity);
     return after(new Event.Answered(call.id(), new ActionAnswer(new TreeMap<>(), true)));
   }
 
@@ -214,12 +217,12 @@ final class World extends Seen<World> {
   World answers(String activity, String field, Object value) {
     SortedMap<String, Object> output = new TreeMap<>();
     output.put(field, value);
-    Order.Call call = takeSilent(activity);
+    RunOrder.Call call = takeSilent(activity);
     return after(new Event.Answered(call.id(), new ActionAnswer(output, true)));
   }
 
-  private Order.Call takeSilent(String activity) {
-    Order.Call call =
+  private RunOrder.Call takeSilent(String activity) {
+    RunOrder.Call call =
         silent.stream().filter(c -> c.activity().equals(activity)).findFirst().orElseThrow();
     silent.remove(call);
     return call;
@@ -393,7 +396,7 @@ final class World extends Seen<World> {
   }
 
   @Override
-  Optional<Order.Finish> finished() {
+  Optional<RunOrder.Finish> finished() {
     return finish;
   }
 }

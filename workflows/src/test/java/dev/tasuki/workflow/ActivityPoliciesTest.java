@@ -6,8 +6,8 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.attempt.TargetRequest;
-import dev.tasuki.interpreter.CallKind;
-import dev.tasuki.interpreter.Order;
+import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import java.time.Duration;
@@ -18,9 +18,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class ActivityPoliciesTest {
-  private static Order.Call call(CallKind kind, Object input) {
+  private static RunOrder.Call call(CallKind kind, Object input) {
     Duration brief = Duration.ofSeconds(10);
-    return new Order.Call("drain:attempt:1", "drain", kind, input, brief, brief, brief, "drains");
+    return new RunOrder.Call(
+        "drain:attempt:1", "drain", kind, input, brief, brief, brief, "drains");
   }
 
   private static ActionCall on(Optional<String> pool) {

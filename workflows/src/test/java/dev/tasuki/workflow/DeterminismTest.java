@@ -1,5 +1,6 @@
 package dev.tasuki.workflow;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -79,6 +80,18 @@ final class DeterminismTest {
         .resideInAPackage("dev.tasuki.interpreter..")
         .should()
         .dependOnClassesThat(resideInAnyPackage("io.temporal..", "dev.tasuki.workflow.."))
+        .check(OURS);
+  }
+
+  @Test
+  void onlyTheMachineReadsOrWritesWhatARunRemembers() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.tasuki.workflow..")
+        .should()
+        .accessFieldWhere(targetOwner(resideInAnyPackage("dev.tasuki.interpreter.state")))
+        .orShould()
+        .dependOnClassesThat(resideInAnyPackage("dev.tasuki.interpreter.context"))
         .check(OURS);
   }
 }

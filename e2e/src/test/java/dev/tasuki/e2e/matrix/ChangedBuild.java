@@ -55,7 +55,7 @@ enum ChangedBuild {
         """
         run.memory.durationFrom = Optional.of(run.now);
                 if (%s) {
-                  run.orders.add(new Order.StartTimer("next", Duration.ofDays(77), "%s"));
+                  run.orders.add(new RunOrder.StartTimer("next", Duration.ofDays(77), "%s"));
                 }
         """
             .formatted(condition, TIMER));

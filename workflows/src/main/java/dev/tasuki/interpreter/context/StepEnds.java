@@ -1,0 +1,143 @@
+package dev.tasuki.interpreter.context;
+
+import dev.tasuki.definition.OnFailure;
+import dev.tasuki.definition.Until;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.StepState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** How steps fail, are held, or come to rest. */
+public final class StepEnds {
+
+  private final Run run;
+  private final WaysOn ways;
+
+  StepEnds(Run run) {
+    this.run = run;
+    this.ways = new WaysOn(run);
+  }
+
+  /** A step that was to come to rest has done so. */
+  public void stopped(Node node, String detail) {
+    StepMemory step = run.step(node);
+    step.unknown = false;
+    if (node.aside() || run.memory.ending.isPresent()) {
+      run.over(node, step.began ? StepState.FAILED : StepState.NOT_RUN, detail);
+      return;
+    }
+    step.backToStart();
+    step.detail = Run.cut(detail, 300);
+    step.hold = Optional.empty();
+    step.newGroup();
+  }
+
+  public void late(Node node, String because) {
+    Optional<Until> until = node.action().until();
+    String limit = run.step(node).deadline.map(d -> " by " + d).orElse("");
+    String why =
+        "was not done"
+            + limit
+            + (because.isBlank() ? "" : ": " + because)
+            + lastSaid(run.step(node));
+    // Not a single answer is no lateness of what was asked for, but a failure of the read.
+    if (until.isPresent() && !node.aside() && run.step(node).output.isPresent()) {
+      switch (until.get().onTimeout()) {
+        case HOLD -> hold(node, Hold.Kind.STEP, RunbookError.STEP_LATE, why, false);
+        case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
+        case UNDO -> {
+          run.over(node, StepState.TIMED_OUT, why);
+          run.end(RunState.FAILED, run.label(node) + " " + why, true);
+        }
+      }
+      return;
+    }
+    fail(node, RunbookError.STEP_LATE, why, StepState.TIMED_OUT);
+  }
+
+  /** How far its last attempt was by its own word, such as which pods a budget kept. */
+  public static String lastSaid(StepMemory step) {
+    return step.hint
+        .map(hint -> hint.get("line"))
+        .map(line -> ". It last said: " + Run.cut(String.valueOf(line), 500))
+        .orElse("");
+  }
+
+  /** An expression has no value, or what it gives does not fit. */
+  public void fail(Node node, RunbookException e) {
+    fail(node, e.error(), String.valueOf(e.getMessage()), StepState.FAILED);
+  }
+
+  public void fail(Node node, CallFailure failure) {
+    fail(node, failure.code(), failure.message(), StepState.FAILED);
+  }
+
+  /** Failed for good; what follows is the runbook's to say. */
+  public void fail(Node node, RunbookError code, String why, StepState state) {
+    run.begin(node);
+    run.step(node).code = Optional.of(code);
+    if (node.aside()) {
+      run.over(node, state, code.id() + " " + why);
+      return;
+    }
+    OnFailure then = node.step.head().onFailure();
+    switch (then) {
+      case HOLD -> hold(node, Hold.Kind.STEP, code, why, false);
+      case CONTINUE -> run.over(node, state, code.id() + " " + why);
+      case UNDO -> {
+        run.over(node, state, code.id() + " " + why);
+        run.end(RunState.FAILED, run.label(node) + ": " + code.id() + " " + why, true);
+      }
+    }
+  }
+
+  public void rest(Node node, Purpose purpose, Duration pause, String summary) {
+    StepMemory step = run.step(node);
+    step.rest(run.timer(node.path, purpose, pause, summary), purpose);
+  }
+
+  /** Parks the step until a person says how to go on. */
+  public void hold(Node node, Hold.Kind kind, RunbookError code, String why, boolean unknown) {
+    if (run.dryRun.on()) {
+      // Nobody is asked to help a dry run on; it says what is wrong and ends.
+      run.over(node, StepState.FAILED, why);
+      run.end(RunState.FAILED, "The dry run stops at " + run.label(node) + ": " + why, true);
+      return;
+    }
+    StepMemory step = run.step(node);
+    step.detail = Run.cut(why, 500);
+    run.hold(
+        node,
+        new Hold(
+            step.holds + 1,
+            kind,
+            code,
+            Run.cut(why, 1000),
+            unknown,
+            ways.of(node, kind, unknown, stopping(node)),
+            run.now));
+    run.readPremise();
+  }
+
+  /** Whether the step shall come to rest: the run, or a group around it, is on its way out. */
+  public boolean stopping(Node node) {
+    if (node.unwinding()) {
+      return run.memory.leaves();
+    }
+    return run.memory.ending.isPresent() || timeIsUp(node);
+  }
+
+  private boolean timeIsUp(Node node) {
+    return run.step(node).late || node.around().map(this::timeIsUp).orElse(false);
+  }
+
+  public void holdUnknown(Node node, String why) {
+    hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
+  }
+}

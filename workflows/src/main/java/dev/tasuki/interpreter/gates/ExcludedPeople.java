@@ -1,0 +1,59 @@
+package dev.tasuki.interpreter.gates;
+
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.outline.AnswerUse;
+import dev.tasuki.run.RunView.Excluded;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Who may not decide the questions of a run, since what is asked may rest on what he did. */
+final class ExcludedPeople {
+  private ExcludedPeople() {}
+
+  /** Everybody, each once for each reason. */
+  static List<Excluded> of(Run run) {
+    return of(run, false);
+  }
+
+  /**
+   * Why this person may not decide.
+   *
+   * @param anyForm whether an answer counts though nothing reads it
+   */
+  static Optional<Excluded> find(Run run, String person, boolean anyForm) {
+    return of(run, anyForm).stream().filter(one -> one.person().equals(person)).findFirst();
+  }
+
+  private static List<Excluded> of(Run run, boolean anyForm) {
+    List<Excluded> all = new ArrayList<>();
+    run.memory.forms.forEach(
+        (path, form) ->
+            form.by
+                .filter(_ -> anyForm || read(run, path))
+                .ifPresent(who -> all.add(new Excluded(who, Excluded.FORM, path))));
+    all.add(new Excluded(run.start.body().requester().name(), Excluded.REQUESTER, ""));
+    run.memory.changers.forEach(who -> all.add(new Excluded(who, Excluded.INPUT, "")));
+    return all;
+  }
+
+  private static boolean read(Run run, String form) {
+    return AnswerUse.anywhere(run.tree.outline(), run.tree.node(form).step.name());
+  }
+
+  static String inWords(Excluded excluded) {
+    return "\""
+        + excluded.person()
+        + "\" "
+        + switch (excluded.why()) {
+          case Excluded.FORM ->
+              "answered the form \""
+                  + excluded.form()
+                  + "\" of this run, on which the question may rest; somebody else has to decide";
+          case Excluded.INPUT ->
+              "changed an input of this run, on which the question may rest; somebody else has to"
+                  + " decide";
+          default -> "asked for this run; somebody else has to decide";
+        };
+  }
+}

@@ -1,0 +1,148 @@
+package dev.tasuki.interpreter.gates;
+
+import dev.tasuki.attempt.GatePolicy;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.ServiceCall;
+import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.BreakGlass;
+import dev.tasuki.record.BrokenGate;
+import dev.tasuki.record.ContainFirst;
+import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gates that are passed without their approvals, by break-glass or as a containment. Another person
+ * is paged and reviews it afterwards.
+ */
+final class GateReviews {
+
+  private final Run run;
+  private final GateTimers timers;
+
+  GateReviews(Run run, GateTimers timers) {
+    this.run = run;
+    this.timers = timers;
+  }
+
+  /**
+   * Whether a person may; changes nothing.
+   *
+   * @throws RunbookException saying why not
+   */
+  static void check(DecisionRecord decision, GateMemory gate) {
+    if (decision.verdict() != Verdict.APPROVE) {
+      throw refused("a denial needs no break-glass; deny it in the ordinary way");
+    }
+    BreakGlass rule =
+        gate.policy
+            .orElseThrow()
+            .breakGlass()
+            .orElseThrow(
+                () ->
+                    refused(
+                        "nobody passes this gate alone: its risk is "
+                            + gate.risk
+                            + ", and the policy has no break-glass for it"));
+    if (!decision.person().groups().contains(rule.group())) {
+      throw refused(
+          "\"" + decision.person().name() + "\" is not in " + rule.group() + ", who alone may");
+    }
+    if (decision.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING, "break-glass needs a reason; say why in one sentence");
+    }
+  }
+
+  private static RunbookException refused(String why) {
+    return new RunbookException(RunbookError.BREAK_GLASS_REFUSED, why);
+  }
+
+  void broken(Node node, DecisionRecord decision) {
+    String person = decision.person().name();
+    String review = run.gate(node).policy.orElseThrow().breakGlass().orElseThrow().review();
+    run.note(
+        "Break-glass at " + node.path + " by " + person + ": " + Run.cut(decision.reason(), 200));
+    timers.page(node, "break-glass", List.of(review), "Break-glass by " + person);
+    ask(node, decision, review);
+  }
+
+  /** Whether all that a question covers may begin without an answer, and is reviewed afterwards. */
+  boolean contains(GateMemory gate) {
+    return !gate.parts.isEmpty()
+        && gate.policy
+            .flatMap(GatePolicy::contain)
+            .filter(
+                rule ->
+                    gate.parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
+                        && gate.asides.stream()
+                            .allMatch(aside -> rule.covers(aside.action(), true)))
+            .isPresent();
+  }
+
+  void contained(Node node) {
+    ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
+    run.note(
+        node.path
+            + " began without an approval, as policy says of containments; "
+            + rule.review()
+            + " reviews it");
+    timers.page(node, "contain-first", List.of(rule.review()), "Begun without an approval");
+    review(
+        node,
+        new BrokenGate(
+            run.reference.workflowId(),
+            run.reference.firstRunId(),
+            run.reference.runbook(),
+            node.path,
+            run.gate(node).ask,
+            run.start.body().requester().name(),
+            "contained first",
+            rule.review(),
+            run.now,
+            Optional.of(rule.within()),
+            rule.behind()));
+  }
+
+  private void ask(Node node, DecisionRecord decision, String review) {
+    review(
+        node,
+        new BrokenGate(
+            run.reference.workflowId(),
+            run.reference.firstRunId(),
+            run.reference.runbook(),
+            node.path,
+            run.gate(node).ask,
+            decision.person().name(),
+            decision.reason(),
+            review,
+            decision.at()));
+  }
+
+  private void review(Node node, BrokenGate gate) {
+    run.call(
+        node.path,
+        ServiceCall.REVIEW,
+        "",
+        gate,
+        "has the passage of " + run.label(node) + " reviewed");
+  }
+
+  void reviewAsked() {
+    run.note("Another person reviews it by: tasuki review " + run.reference.workflowId());
+  }
+
+  /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
+  void reviewFailed(Node node, CallFailure failure) {
+    run.note(
+        "The review of the break-glass at "
+            + node.path
+            + " could not be asked for, so ask for it by hand: "
+            + failure.message());
+  }
+}

@@ -1,0 +1,176 @@
+package dev.tasuki.interpreter.gates;
+
+import dev.tasuki.attempt.GatePolicy;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.Paged;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Receivers;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.guards.Guards;
+import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.Target;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Asks people, counts what they say, and sees that what runs is what they approved. */
+public final class Gatekeeper {
+
+  private final Run run;
+  private final Approvals approvals;
+  private final GateQuestions questions;
+  private final GateDecisions decisions;
+
+  public Gatekeeper(Run run, Guards guards) {
+    this.run = run;
+    this.approvals = new Approvals(run);
+    GateTimers timers = new GateTimers(run);
+    GateReviews reviews = new GateReviews(run, timers);
+    this.questions = new GateQuestions(run, guards, approvals, timers, reviews);
+    this.decisions = new GateDecisions(run, questions, reviews);
+    Receivers on = run.receivers;
+    on.callAbout(
+        Purpose.GATE_PLACE,
+        Target.class,
+        questions::placed,
+        (call, failure) -> questions.cannotAsk(call.node(), failure));
+    on.callAbout(Purpose.GATE_LOOK, Look.class, questions::looked, questions::cannotLook);
+    on.call(Purpose.GATE_POLICY, GatePolicy.class, questions::policyKnown, questions::cannotAsk);
+    on.timer(Purpose.GATE_REMINDER, timers::remind);
+    on.timer(Purpose.GATE_EXPIRES, questions::expired);
+    on.call(
+        Purpose.PAGE,
+        Paged.class,
+        (_, paged) -> timers.paged(paged),
+        (_, failure) -> run.note("Nobody could be paged: " + failure.message()));
+    on.call(Purpose.REVIEW, Object.class, (_, _) -> reviews.reviewAsked(), reviews::reviewFailed);
+  }
+
+  /**
+   * Asks the question of a gate.
+   *
+   * @param waiter the gate's own step, or one inside whose approval is void
+   */
+  public void ask(Node gate, Node waiter, List<String> differences) {
+    questions.ask(gate, waiter, differences);
+  }
+
+  public void askAgain(Node held) {
+    questions.askAgain(held);
+  }
+
+  public void premiseRead() {
+    questions.premiseRead();
+  }
+
+  public void close(Node gate) {
+    questions.close(gate);
+  }
+
+  public void check(DecisionRecord decision, Instant now, boolean late) {
+    decisions.check(decision, now, late);
+  }
+
+  public void decided(Signed<DecisionRecord> decision) {
+    decisions.decided(decision);
+  }
+
+  /** Whether a valid approval covers the step with its present inputs; if not, people are asked. */
+  public boolean confirmInputs(Node node) {
+    Node gate = node.gatekeeper().orElseThrow();
+    if (run.gate(gate).state != GateMemory.State.PASSED) {
+      ask(gate, node, run.gate(gate).whyAskedAnew());
+      return false;
+    }
+    List<String> differences =
+        approvals.differences(gate, node, run.step(node).input, Optional.empty());
+    Optional<String> old = approvals.tooOld(gate);
+    if (!differences.isEmpty() || old.isPresent()) {
+      ask(gate, node, old.map(List::of).orElse(differences));
+      return false;
+    }
+    return true;
+  }
+
+  /** The same for what its last look saw; from then on the step runs under that approval. */
+  public boolean confirmFacts(Node node, Look look) {
+    StepMemory step = run.step(node);
+    Node gate = node.gatekeeper().orElseThrow();
+    List<String> differences = approvals.differences(gate, node, step.input, Optional.of(look));
+    if (!differences.isEmpty()) {
+      ask(gate, node, differences);
+      return false;
+    }
+    step.facts = Optional.of(approvals.factsOf(gate, node, look));
+    step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
+    return true;
+  }
+
+  /**
+   * The alert that the run answers to is over: the premise is read anew, and what people are asked
+   * says so. Who answers an older question has to look again.
+   */
+  public void alertResolved(Instant at) {
+    if (run.memory.semantics < 2
+        || run.start.body().alert().isEmpty()
+        || run.memory.alertResolved.isPresent()) {
+      return;
+    }
+    run.memory.alertResolved = Optional.of(at);
+    run.children().forEach(child -> run.orders.add(new RunOrder.TellAlertOver(child, at)));
+    if (run.memory.ending.isPresent()) {
+      return;
+    }
+    run.readPremise();
+    for (Map.Entry<String, GateMemory> entry : List.copyOf(run.memory.gates.entrySet())) {
+      GateMemory gate = entry.getValue();
+      if (gate.asking() && !gate.waiters.isEmpty()) {
+        ask(
+            run.tree.node(entry.getKey()),
+            run.tree.node(gate.waiters.getFirst()),
+            run.alertOver().stream().toList());
+      }
+    }
+  }
+
+  public List<RunView.Question> shown() {
+    List<RunView.Question> shown = new ArrayList<>();
+    List<Node> open =
+        run.tree.inOrder(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN);
+    List<RunView.Excluded> excluded = open.isEmpty() ? List.of() : ExcludedPeople.of(run);
+    for (Node node : open) {
+      GateMemory gate = run.gate(node);
+      shown.add(
+          new RunView.Question(
+              node.path,
+              gate.revision,
+              gate.digest,
+              gate.ask,
+              gate.risk,
+              gate.parts.stream().map(GateMemory.Part::shown).toList(),
+              gate.policy.orElseThrow().approvals(),
+              gate.decisions.stream()
+                  .filter(d -> d.body().verdict() == Verdict.APPROVE)
+                  .map(d -> d.body().person().name())
+                  .toList(),
+              gate.differences,
+              gate.opened.orElse(Instant.EPOCH),
+              gate.expires.orElse(Instant.EPOCH),
+              gate.reminders,
+              gate.escalated,
+              GateDecisions.toType(run, node, gate),
+              gate.asides.stream().map(Asides::shown).toList(),
+              excluded));
+    }
+    return shown;
+  }
+}

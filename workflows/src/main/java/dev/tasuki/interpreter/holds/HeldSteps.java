@@ -1,0 +1,283 @@
+package dev.tasuki.interpreter.holds;
+
+import dev.tasuki.attempt.Frozen;
+import dev.tasuki.attempt.Standstill;
+import dev.tasuki.definition.Phase;
+import dev.tasuki.definition.PhaseName;
+import dev.tasuki.definition.Step;
+import dev.tasuki.given.ChangedInputs;
+import dev.tasuki.interpreter.attempts.Attempts;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.ValueText;
+import dev.tasuki.interpreter.gates.Gatekeeper;
+import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.policy.Quorum;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.CommandRecord;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Where people's orders about held steps come in: checked first, then carried out. */
+public final class HeldSteps {
+
+  private final Run run;
+  private final Attempts attempts;
+  private final HeldInputs heldInputs;
+  private final Retries retries;
+  private final DoneByHand byHand;
+
+  public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
+    this.run = run;
+    this.attempts = attempts;
+    this.heldInputs = new HeldInputs(run);
+    this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
+    this.byHand = new DoneByHand(run, heldInputs, unwinder);
+  }
+
+  /** Changes nothing. */
+  public void check(CommandRecord command) {
+    run.clicks.checkRun(command.workflowId(), command.firstRunId());
+    if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
+      return;
+    }
+    if (run.memory.outcome.isPresent()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD, "the run is over: " + run.memory.outcome.get().word());
+    }
+    boolean abort = command.wayOn() == WayOn.ABORT;
+    if (!(abort && command.step().isEmpty())) {
+      checkHeld(command);
+    }
+    if (command.wayOn() != WayOn.RETRY && command.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING,
+          command.wayOn().word() + " needs a reason; say why in one sentence");
+    }
+    if (!command.proof().isEmpty() && command.wayOn() != WayOn.DONE) {
+      throw new RunbookException(
+          RunbookError.PROOF_MISSING, "only done takes a proof, not " + command.wayOn().word());
+    }
+    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(false);
+    if (abort && command.undo() && undoing && !unknownAt(command.step())) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          "an undo is under way already; abort without undo leaves things as they are");
+    }
+  }
+
+  private boolean unknownAt(String path) {
+    return run.tree.find(path).map(n -> run.step(n).unknown && !n.aside()).orElse(false);
+  }
+
+  private void checkHeld(CommandRecord command) {
+    StepMemory step = run.memory.steps.get(command.step());
+    Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
+    if (hold.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          "nothing is held at \"" + command.step() + "\"; held: " + heldSteps());
+    }
+    if (hold.get().revision() != command.revision()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          "\""
+              + command.step()
+              + "\" has been held anew since (revision "
+              + hold.get().revision()
+              + ", not "
+              + command.revision()
+              + "); look at it again");
+    }
+    if (!hold.get().ways().contains(command.wayOn())) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          "\""
+              + command.step()
+              + "\" does not offer "
+              + command.wayOn().word()
+              + "; it offers "
+              + String.join(", ", hold.get().ways().stream().map(WayOn::word).toList()));
+    }
+    if (command.wayOn() == WayOn.PASS) {
+      checkPass(command, run.step(run.tree.node(command.step())));
+    }
+    boolean passesOver =
+        command.wayOn() == WayOn.SKIP || (command.wayOn() == WayOn.DONE && !hold.get().unknown());
+    if (passesOver && verifies(command.step())) {
+      boolean approver =
+          run.memory.gates.values().stream()
+              .flatMap(g -> g.policy.stream())
+              .allMatch(p -> Quorum.mayDecide(p, command.person()));
+      if (!approver) {
+        throw new RunbookException(
+            RunbookError.NOT_APPROVER,
+            "\""
+                + command.step()
+                + "\" verifies a change; only who may approve it may pass over this");
+      }
+    }
+    Node node = run.tree.node(command.step());
+    switch (command.wayOn()) {
+      case RETRY -> retries.check(node, hold.get(), command);
+      case DONE -> byHand.check(node, hold.get(), command);
+      case SKIP, UNDO, ABORT, PASS -> {
+        if (!command.fields().isEmpty()) {
+          throw new RunbookException(
+              RunbookError.PARAMETER_INVALID,
+              command.wayOn().word() + " takes no fields; " + command.fields().keySet());
+        }
+      }
+    }
+  }
+
+  /** Changes nothing. */
+  public void checkInputs(CommandRecord command, ChangedInputs inputs) {
+    Optional<Node> node = run.tree.find(command.step());
+    boolean counted = run.clicks.told(command.clickId(), command.person()).isPresent();
+    if (counted || command.wayOn() != WayOn.RETRY || command.fields().isEmpty()) {
+      return;
+    }
+    if (node.isPresent() && node.get().step instanceof Step.Action action) {
+      List<String> wrong =
+          inputs.complaints(action.action(), heldInputs.input(node.get()), command.fields());
+      if (!wrong.isEmpty()) {
+        throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+      }
+    }
+  }
+
+  /** The hand looks whose word it is, by its own configuration, once more. */
+  private void checkPass(CommandRecord command, StepMemory step) {
+    List<String> approvers =
+        step.standstill.flatMap(Standstill::frozen).map(Frozen::approvers).orElse(List.of());
+    String name = command.person().name();
+    if (!Quorum.inAny(command.person(), approvers)) {
+      throw new RunbookException(
+          RunbookError.NOT_APPROVER,
+          "\"%s\" is in none of the groups that may let something pass this freeze: %s"
+              .formatted(name, String.join(", ", approvers)));
+    }
+    if (name.equals(run.start.body().requester().name())) {
+      throw new RunbookException(
+          RunbookError.REQUESTER_EXCLUDED,
+          "\"%s\" asked for this run; somebody else has to let it pass".formatted(name));
+    }
+  }
+
+  private boolean verifies(String path) {
+    List<Step> verify = new ArrayList<>();
+    for (Phase phase : run.runbook.definition().body()) {
+      if (phase.name() == PhaseName.VERIFY) {
+        verify.addAll(phase.steps());
+      }
+    }
+    return run.tree
+        .find(path)
+        .filter(
+            n ->
+                run.tree.root().children.stream()
+                    .anyMatch(top -> n.inside(top) && verify.contains(top.step)))
+        .isPresent();
+  }
+
+  private String heldSteps() {
+    return ValueText.paths(run.memory.steps, step -> step.hold.isPresent(), "nothing");
+  }
+
+  public void carryOut(Signed<CommandRecord> order) {
+    CommandRecord command = order.body();
+    if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
+      return;
+    }
+    attempts.forgetFreeze(command.step());
+    String answer =
+        switch (command.wayOn()) {
+          case RETRY -> retries.carryOut(run.tree.node(command.step()), order);
+          case SKIP -> skip(run.tree.node(command.step()), command);
+          case DONE -> byHand.carryOut(run.tree.node(command.step()), command);
+          case UNDO -> undo(command);
+          case ABORT -> abort(command);
+          case PASS -> pass(run.tree.node(command.step()), order);
+        };
+    run.clicks.count(command.clickId(), command.person(), answer);
+  }
+
+  private String pass(Node node, Signed<CommandRecord> order) {
+    StepMemory step = run.step(node);
+    step.pass = Optional.of(order);
+    run.note(
+        "%s let %s pass a freeze: %s"
+            .formatted(order.body().person().name(), node.path, order.body().reason()));
+    attempts.goOn(node);
+    return "It is tried in spite of the freeze.";
+  }
+
+  private String skip(Node node, CommandRecord command) {
+    StepMemory step = run.step(node);
+    String said = command.person().name() + ": " + command.reason();
+    if (step.unknown) {
+      if (step.attempts == 1) {
+        step.began = false;
+      }
+      run.ends.stopped(node, "did not happen, says " + said);
+      return "Noted: it did not happen.";
+    }
+    run.over(node, StepState.SKIPPED, "skipped by " + said);
+    return "Skipped.";
+  }
+
+  /** What nobody knows the outcome of is asked about first; what runs beside is awaited. */
+  private String undo(CommandRecord command) {
+    String message = "Undone by " + command.person().name() + ": " + command.reason();
+    run.end(RunState.FAILED, message, true);
+    return "What was done is undone; then the run ends as failed.";
+  }
+
+  private String abort(CommandRecord command) {
+    String message = "Aborted by " + command.person().name() + ": " + command.reason();
+    boolean undo = command.undo();
+    run.stop(RunState.ABORTED, message, undo);
+    run.tree
+        .find(command.step())
+        .filter(n -> run.step(n).unknown && !n.aside() && !n.root())
+        .ifPresent(n -> run.ends.stopped(n, "outcome unknown; counted as if it happened"));
+    return undo
+        ? "What was done is undone; then the run ends."
+        : "The run ends; nothing is undone.";
+  }
+
+  public List<RunView.Held> shown() {
+    List<RunView.Held> held = new ArrayList<>();
+    run.holds().forEach((path, hold) -> held.add(held(run.tree.node(path), hold)));
+    return held;
+  }
+
+  private RunView.Held held(Node node, Hold hold) {
+    boolean action = node.step instanceof Step.Action;
+    return new RunView.Held(
+        node.path,
+        hold.revision(),
+        hold.why(),
+        hold.code().id(),
+        hold.unknown(),
+        hold.ways().stream().map(WayOn::word).toList(),
+        hold.since(),
+        node.step instanceof Step.Action own ? own.action() : "",
+        action ? heldInputs.input(node) : new TreeMap<>(),
+        hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
+        heldInputs.needed(node, hold),
+        HeldInputs.proofNeeded(hold));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.tasuki.interpreter.state;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.problem.RunbookError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the run remembers of the readings of its premise. */
+@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+@JsonAutoDetect(
+    fieldVisibility = Visibility.ANY,
+    getterVisibility = Visibility.NONE,
+    isGetterVisibility = Visibility.NONE)
+public final class PremiseMemory {
+  /** How often a new reading was asked for. */
+  public int asked;
+
+  /** What {@link #asked} was when the reading began that is under way; 0 if none is. */
+  public int reading;
+
+  /** The same of the last reading that has come to its end. */
+  public int read;
+
+  /** Why that one does not say whether the premise holds; absent where it holds. */
+  public Optional<Trouble> trouble = Optional.empty();
+
+  /** Paths of gates whose questions are prepared once it is known. */
+  public List<String> gates = new ArrayList<>();
+
+  /** Why a reading gave no answer. */
+  public record Trouble(RunbookError code, String why) {}
+}

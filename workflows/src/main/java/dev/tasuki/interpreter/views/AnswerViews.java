@@ -1,0 +1,70 @@
+package dev.tasuki.interpreter.views;
+
+import dev.tasuki.interpreter.state.FormMemory;
+import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunView.Answered;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/** What people said at gates and in forms, as it is shown. */
+final class AnswerViews {
+  /** Of a run that asks in a loop, the newest are enough to look at. */
+  private static final int MOST = 50;
+
+  private AnswerViews() {}
+
+  /** In the order of time. */
+  static List<Answered> of(RunMemory memory) {
+    List<Answered> answers = new ArrayList<>();
+    memory.gates.forEach(
+        (path, gate) -> {
+          gate.passages
+              .values()
+              .forEach(passage -> decided(path, passage.decisions(), true, answers));
+          if (!gate.passages.containsKey(gate.revision)) {
+            decided(path, gate.decisions, false, answers);
+          }
+        });
+    memory.forms.forEach(
+        (path, form) ->
+            form.answered
+                .filter(_ -> form.state == FormMemory.State.ANSWERED)
+                .ifPresent(
+                    at ->
+                        answers.add(
+                            new Answered(
+                                path,
+                                form.revision,
+                                Answered.ANSWER,
+                                form.by.orElse(""),
+                                at,
+                                "",
+                                form.answer,
+                                true))));
+    answers.sort(Comparator.comparing(Answered::at));
+    return answers.subList(Math.max(0, answers.size() - MOST), answers.size());
+  }
+
+  private static void decided(
+      String path, List<Signed<DecisionRecord>> decisions, boolean passed, List<Answered> answers) {
+    decisions.forEach(decision -> answers.add(decided(path, decision.body(), passed)));
+  }
+
+  private static Answered decided(String path, DecisionRecord decision, boolean passed) {
+    String word = decision.verdict() == Verdict.DENY ? Answered.DENY : Answered.APPROVE;
+    return new Answered(
+        path,
+        decision.revision(),
+        decision.breakGlass() ? Answered.BREAK_GLASS : word,
+        decision.person().name(),
+        decision.at(),
+        decision.reason(),
+        new TreeMap<>(),
+        passed || decision.verdict() == Verdict.DENY);
+  }
+}

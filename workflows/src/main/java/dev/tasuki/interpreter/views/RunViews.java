@@ -1,0 +1,274 @@
+package dev.tasuki.interpreter.views;
+
+import dev.tasuki.attempt.Standstill;
+import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.StepBindings;
+import dev.tasuki.interpreter.context.ValueText;
+import dev.tasuki.interpreter.forms.Forms;
+import dev.tasuki.interpreter.gates.Gatekeeper;
+import dev.tasuki.interpreter.holds.HeldSteps;
+import dev.tasuki.interpreter.state.FormMemory;
+import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.StartRecord;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepState;
+import dev.tasuki.run.UndoState;
+import dev.tasuki.type.Kept;
+import dev.tasuki.type.Values;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a run to people, from what it remembers. */
+public final class RunViews {
+  private static final int GLANCE_CHANGES = 20;
+
+  private static final Comparator<Node> UNDOING_FIRST =
+      Comparator.comparing((Node node) -> !node.unwinding())
+          .thenComparingInt(Node::order)
+          .thenComparing(node -> node.path);
+
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Forms forms;
+  private final HeldSteps heldSteps;
+  private final StepViews steps;
+
+  public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
+    this.run = run;
+    this.gates = gates;
+    this.forms = forms;
+    this.heldSteps = heldSteps;
+    this.steps = new StepViews(run);
+  }
+
+  public RunState state() {
+    RunMemory memory = run.memory;
+    if (memory.outcome.isPresent()) {
+      return memory.outcome.get();
+    }
+    if (run.paused()) {
+      return RunState.PAUSED;
+    }
+    if (!run.holds().isEmpty() && (memory.ending.isEmpty() || settledButHeld())) {
+      return RunState.HELD;
+    }
+    if (stopped().isPresent()) {
+      return RunState.PAUSED;
+    }
+    if (memory.ending.isPresent()) {
+      return memory.ending.get().undo() ? RunState.UNDOING : RunState.RUNNING;
+    }
+    boolean asks =
+        memory.gates.values().stream().anyMatch(g -> g.state == GateMemory.State.OPEN)
+            || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
+    boolean works = memory.pending.values().stream().anyMatch(p -> p.purpose().works());
+    return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;
+  }
+
+  /** A step that a pause keeps from acting. */
+  private Optional<StepMemory> stopped() {
+    return run.memory.steps.values().stream()
+        .filter(step -> step.phase() instanceof StepPhase.Switched)
+        .filter(
+            step -> step.standstill.filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
+        .findFirst();
+  }
+
+  private String paused() {
+    String undo =
+        run.memory.ending.filter(RunMemory.Ending::undo).isPresent()
+            ? ". What was done is undone then"
+            : "";
+    return "paused: "
+        + run.memory
+            .pause
+            .map(ValueText::paused)
+            .or(() -> stopped().map(step -> step.detail))
+            .orElse("")
+        + undo;
+  }
+
+  /** On its way out, and nothing moves until a person says something. */
+  private boolean settledButHeld() {
+    return run.memory.pending.isEmpty();
+  }
+
+  /** What people are asked, found once for each look at the run. */
+  private record Open(
+      List<RunView.Held> holds, List<RunView.Question> questions, List<RunView.Form> forms) {
+    /** Where people look first. */
+    Optional<String> first() {
+      return holds.stream()
+          .map(RunView.Held::path)
+          .findFirst()
+          .or(() -> questions.stream().map(RunView.Question::gate).findFirst())
+          .or(() -> forms.stream().map(RunView.Form::path).findFirst());
+    }
+  }
+
+  private Open open() {
+    return new Open(heldSteps.shown(), gates.shown(), forms.shown());
+  }
+
+  public RunView view() {
+    return view(open(), changes(), steps.all()).withAnswers(AnswerViews.of(run.memory));
+  }
+
+  /** What a person sees at one glance, at a cost that does not grow with the run. */
+  public Glance glance() {
+    int from = Math.max(0, run.memory.stack.size() - GLANCE_CHANGES);
+    Open open = open();
+    // Where people look first: what is held or asked, else what runs.
+    StepViews.Window window = steps.around(open.first().flatMap(run.tree::find).or(this::active));
+    RunView view =
+        view(
+            open, changes(run.memory.stack.subList(from, run.memory.stack.size())), window.steps());
+    return new Glance(view, window.before(), window.after(), from > 0);
+  }
+
+  private RunView view(Open open, List<RunView.Change> changes, List<RunView.StepView> shown) {
+    RunState state = state();
+    StartRecord start = run.start.body();
+    return new RunView(
+        start.workflowId(),
+        run.reference.firstRunId(),
+        run.runbook.definition().id(),
+        run.runbook.definition().title(),
+        start.definitionDigest(),
+        start.target(),
+        start.requester(),
+        start.mode(),
+        start.reason(),
+        start.parameters(),
+        start.alert(),
+        run.memory.started.orElse(start.at()),
+        run.memory.ended,
+        state,
+        wrong(open),
+        changes,
+        now(open, state),
+        open.questions(),
+        open.holds(),
+        shown,
+        run.memory.notes,
+        open.forms(),
+        locks(),
+        run.memory.evidence,
+        run.memory.proposals,
+        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
+        start.bundle());
+  }
+
+  private String wrong(Open open) {
+    List<String> wrong = new ArrayList<>();
+    run.start.body().alert().map(RunViews::inWords).ifPresent(wrong::add);
+    run.alertOver().ifPresent(wrong::add);
+    open.holds().forEach(hold -> wrong.add(hold.path() + ": " + hold.why()));
+    if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
+      wrong.add(run.memory.ending.get().message());
+    }
+    return Run.cut(String.join(" · ", wrong), 1000);
+  }
+
+  private static String inWords(AlertOrigin alert) {
+    return alert.summary().isBlank() ? alert.name() : alert.name() + ": " + alert.summary();
+  }
+
+  private List<RunView.Change> changes() {
+    return changes(run.memory.stack);
+  }
+
+  private List<RunView.Change> changes(List<RunMemory.Undoable> entries) {
+    List<RunView.Change> changes = new ArrayList<>();
+    for (RunMemory.Undoable undo : entries) {
+      Node node = run.tree.node(undo.path);
+      StepMemory step = run.step(node);
+      if (undo.kind == RunMemory.Undoable.Kind.FINALLY || !step.mayHaveChanged()) {
+        continue;
+      }
+      boolean undone = !node.undo.isEmpty() || undo.kind == RunMemory.Undoable.Kind.CHILD;
+      changes.add(
+          new RunView.Change(
+              node.path,
+              node.step instanceof Step.Action action ? action.action() : "run",
+              run.label(node),
+              step.state() == StepState.DONE,
+              undone ? undo.state : UndoState.NONE,
+              run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
+              step.ended.or(() -> step.started).orElse(run.now)));
+    }
+    return changes;
+  }
+
+  private String now(Open open, RunState state) {
+    if (run.memory.outcome.isPresent()) {
+      return run.memory.outcome.get().word() + ": " + run.memory.message;
+    }
+    if (state == RunState.HELD) {
+      RunView.Held first = open.holds().getFirst();
+      return "held at " + first.path() + ", waits for a person: " + String.join(", ", first.ways());
+    }
+    if (state == RunState.PAUSED) {
+      return paused();
+    }
+    if (!open.questions().isEmpty()) {
+      RunView.Question first = open.questions().getFirst();
+      return "waits for "
+          + ValueText.approvers(first.approvals())
+          + " to answer: "
+          + first.ask()
+          + " (until "
+          + first.expires()
+          + ")";
+    }
+    if (!open.forms().isEmpty()) {
+      RunView.Form first = open.forms().getFirst();
+      return "waits for an answer of " + String.join(" or ", first.who()) + ": " + first.text();
+    }
+    Optional<String> locked =
+        run.memory.steps.values().stream()
+            .filter(step -> step.phase() instanceof StepPhase.Locking)
+            .map(step -> step.detail)
+            .findFirst();
+    if (locked.isPresent() && state == RunState.WAITING) {
+      return locked.get();
+    }
+    return active()
+        .map(node -> (node.unwinding() ? "undoes: " : "runs: ") + doing(node))
+        .orElse("about to begin");
+  }
+
+  private String doing(Node node) {
+    StepMemory step = run.step(node);
+    String attempt = step.attempts > 1 ? " · attempt " + step.attempts : "";
+    return run.label(node) + attempt + (step.detail.isEmpty() ? "" : " · " + step.detail);
+  }
+
+  /** The first step that something is under way for; those that unwind before others. */
+  private Optional<Node> active() {
+    return run.memory.pending.values().stream()
+        .filter(p -> p.purpose() != Purpose.GROUP_LATE)
+        .flatMap(p -> run.tree.find(p.path()).stream())
+        .filter(n -> !n.root())
+        .min(UNDOING_FIRST);
+  }
+
+  private List<RunView.Lock> locks() {
+    List<RunView.Lock> locks = new ArrayList<>();
+    run.memory.locks.forEach(
+        (key, lock) ->
+            locks.add(
+                new RunView.Lock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
+    return locks;
+  }
+}

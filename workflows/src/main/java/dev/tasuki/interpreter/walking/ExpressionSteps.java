@@ -1,0 +1,82 @@
+package dev.tasuki.interpreter.walking;
+
+import dev.tasuki.definition.OnFailure;
+import dev.tasuki.definition.Step;
+import dev.tasuki.expression.Expressions;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.StepBindings;
+import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.StepState;
+import dev.tasuki.type.Kept;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The steps that only evaluate expressions: {@code set}, {@code assert}, {@code finish}. */
+final class ExpressionSteps {
+
+  private final Run run;
+
+  ExpressionSteps(Run run) {
+    this.run = run;
+  }
+
+  void set(Node node, Step.Set set) {
+    try {
+      SortedMap<String, Object> values = StepBindings.evaluate(set.values(), run.scope.of(node));
+      run.step(node).value = Optional.of(Kept.write(values));
+      run.over(node, StepState.DONE, "");
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  void check(Node node, Step.Assert assertion) {
+    try {
+      if (Expressions.test(assertion.condition(), run.scope.of(node))) {
+        run.over(node, StepState.DONE, "");
+        return;
+      }
+      String message = run.text(node, assertion.message());
+      if (run.dryRun.begun()) {
+        run.dryRun.passBy(node, "does not hold as things are now: " + message);
+        return;
+      }
+      OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();
+      run.step(node).code = Optional.of(RunbookError.ASSERT_FAILED);
+      switch (then) {
+        case HOLD ->
+            run.ends.hold(node, Hold.Kind.STEP, RunbookError.ASSERT_FAILED, message, false);
+        case CONTINUE -> run.over(node, StepState.FAILED, message);
+        case UNDO -> {
+          run.over(node, StepState.FAILED, message);
+          run.end(RunState.REFUSED, message, true);
+        }
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  void finish(Node node, Step.Finish finish) {
+    try {
+      String message = run.text(node, finish.message());
+      if (finish.next().isPresent()) {
+        run.propose(node, run.text(node, finish.next().get()), finish.with());
+      }
+      run.over(node, StepState.DONE, message);
+      switch (finish.outcome()) {
+        case DONE -> run.end(RunState.DONE, message, false);
+        case NO_ACTION -> run.end(RunState.NO_ACTION, message, false);
+        case HANDED_OVER -> run.end(RunState.HANDED_OVER, message, false);
+        case REFUSED -> run.end(RunState.REFUSED, message, true);
+        case FAILED -> run.end(RunState.FAILED, message, true);
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.tasuki.interpreter.walking;
+
+import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.attempts.Attempts;
+import dev.tasuki.interpreter.context.Node;
+import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.forms.Forms;
+import dev.tasuki.interpreter.gates.Gatekeeper;
+import dev.tasuki.interpreter.locks.Locks;
+import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.record.WayOn;
+import java.util.Optional;
+
+/**
+ * Brings steps to rest without beginning anything: reads are dropped; the outcome of a change that
+ * is under way is awaited, and where a person or a group's time wants it, it is asked to stop.
+ */
+final class Stopping {
+
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Forms forms;
+  private final Locks locks;
+  private final Attempts attempts;
+  private final Unwinder unwinder;
+
+  Stopping(
+      Run run, Gatekeeper gates, Forms forms, Locks locks, Attempts attempts, Unwinder unwinder) {
+    this.run = run;
+    this.gates = gates;
+    this.forms = forms;
+    this.locks = locks;
+    this.attempts = attempts;
+    this.unwinder = unwinder;
+  }
+
+  boolean quiet(Node node) {
+    StepMemory step = run.step(node);
+    return switch (step.phase()) {
+      case StepPhase.Idle _ -> step.reread.map(r -> quiet(run.tree.node(r))).orElse(true);
+      case StepPhase.Entering _, StepPhase.Over _ -> true;
+      case StepPhase.AtGate _ -> {
+        node.gatekeeper().ifPresent(gates::close);
+        // One inside may be held, since the question could not be prepared for it.
+        yield inside(node) && rested(step);
+      }
+      case StepPhase.AtForm _ -> {
+        forms.stop(node);
+        yield node.task() ? held(node, step) : rested(step);
+      }
+      case StepPhase.Locking _ -> {
+        locks.giveUp();
+        if (step.unknown) {
+          String why = "Its last attempt was lost, and it was not repeated.";
+          run.ends.holdUnknown(node, why);
+          yield held(node, step);
+        }
+        yield rested(step);
+      }
+      case StepPhase.Placing placing -> {
+        run.dropCall(placing.call());
+        yield rested(step);
+      }
+      case StepPhase.Guarding _ -> guarding(node, step);
+      case StepPhase.Looking looking -> {
+        run.dropCall(looking.call());
+        yield rested(step);
+      }
+      case StepPhase.Resting resting -> {
+        if (resting.purpose() == Purpose.SETTLE) {
+          yield false;
+        }
+        run.dropTimer(resting.timer());
+        yield rested(step);
+      }
+      case StepPhase.Acting acting -> acting(node, step, acting.call());
+      case StepPhase.Switched _ -> attempts.quiet(node);
+      case StepPhase.Probing _, StepPhase.Sealing _ -> false;
+      case StepPhase.Holding _ -> held(node, step);
+      case StepPhase.Leaving _ -> unwinder.quietFinally(node);
+      case StepPhase.Inside _ -> inside(node);
+    };
+  }
+
+  private boolean guarding(Node node, StepMemory step) {
+    boolean quiet = true;
+    for (Node guard : run.tree.guards(node)) {
+      quiet &= quiet(guard);
+    }
+    if (run.memory.guarding.equals(Optional.of(node.path))) {
+      run.memory.guarding = Optional.empty();
+    }
+    return quiet && rested(step);
+  }
+
+  private boolean acting(Node node, StepMemory step, String call) {
+    if (!run.tree.changes(node) && !(node.step instanceof Step.Run)) {
+      run.dropCall(call);
+      return rested(step);
+    }
+    boolean leave = run.memory.leaves();
+    if (leave && node.step instanceof Step.Run) {
+      leaveChild(step, call);
+      return false;
+    }
+    boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+    if (stop && !step.cancelling) {
+      step.cancelling = true;
+      step.detail = "was asked to stop; its outcome is awaited";
+      run.orders.add(new RunOrder.CancelCall(call));
+    }
+    return false;
+  }
+
+  /** It touches nothing more either, also where it was asked to unwind before. */
+  private void leaveChild(StepMemory step, String call) {
+    if (!step.leaving) {
+      step.leaving = true;
+      step.detail = "was asked to leave everything as it is; its end is awaited";
+      Optional.ofNullable(run.memory.pending.get(call))
+          .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
+    }
+  }
+
+  /** Only a change whose outcome nobody knows keeps the run from going on. */
+  private boolean held(Node node, StepMemory step) {
+    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+    if (!step.unknown || !undoing) {
+      step.hold = Optional.empty();
+      if (run.memory.ending.isEmpty()) {
+        step.backToStart();
+      }
+      return true;
+    }
+    if (step.hold.isPresent() && step.hold.get().ways().contains(WayOn.RETRY)) {
+      run.ends.holdUnknown(node, step.hold.get().why());
+    }
+    return false;
+  }
+
+  private static boolean rested(StepMemory step) {
+    step.comeToRest();
+    return true;
+  }
+
+  /** All that runs in there, not only the first. */
+  boolean inside(Node node) {
+    boolean quiet = true;
+    for (Node child : node.children) {
+      quiet &= run.step(child).over() || quiet(child);
+    }
+    return quiet;
+  }
+}
