@@ -33,6 +33,7 @@ import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testserver.TestServer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -98,7 +99,12 @@ final class StarterFixture implements AutoCloseable {
         WorkflowClient.newInstance(
             stubs,
             WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
-    workers = WorkerFactory.newInstance(client);
+    workers =
+        WorkerFactory.newInstance(
+            client,
+            WorkerFactoryOptions.newBuilder()
+                .setShutdownCheckInterval(Duration.ofMillis(1))
+                .build());
     Worker worker = workers.newWorker(TaskQueues.DEFAULT);
     worker.registerWorkflowImplementationTypes(RecordingRun.class, Remembering.class);
     SwitchesOfNamespace.register(worker, KEYS.verifier());

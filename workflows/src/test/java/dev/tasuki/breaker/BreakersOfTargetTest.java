@@ -18,16 +18,14 @@ import dev.tasuki.storm.StormAsks;
 import dev.tasuki.storm.StormBoard;
 import dev.tasuki.storm.StormLimits;
 import dev.tasuki.storm.StormRulings;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.workflow.InProcessTemporal;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.client.UpdateOptions;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
-import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,14 +50,7 @@ final class BreakersOfTargetTest {
   private static final StormLimits LIMITS =
       new StormLimits(3, Duration.ofHours(1), 2, Duration.ofMinutes(10));
 
-  private final TestWorkflowEnvironment temporal =
-      TestWorkflowEnvironment.newInstance(
-          TestEnvironmentOptions.newBuilder()
-              .setWorkflowClientOptions(
-                  WorkflowClientOptions.newBuilder()
-                      .setDataConverter(TasukiData.converter())
-                      .build())
-              .build());
+  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private final Channel channel = new Channel();
 
   /** What people are told. */

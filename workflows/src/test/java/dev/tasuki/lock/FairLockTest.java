@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.workflow.InProcessTemporal;
 import dev.tasuki.workflow.Looks;
 import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.TasukiData;
 import dev.tasuki.workflow.TestWatch;
 import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import java.time.Duration;
@@ -34,14 +32,7 @@ final class FairLockTest {
   private static final Duration SETTLE = Duration.ofMinutes(5);
   private static final Instant ASKED = Instant.parse("2026-11-22T09:00:00Z");
 
-  private final TestWorkflowEnvironment temporal =
-      TestWorkflowEnvironment.newInstance(
-          TestEnvironmentOptions.newBuilder()
-              .setWorkflowClientOptions(
-                  WorkflowClientOptions.newBuilder()
-                      .setDataConverter(TasukiData.converter())
-                      .build())
-              .build());
+  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
 
   @BeforeEach
   void work() {

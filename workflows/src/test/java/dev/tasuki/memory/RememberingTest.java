@@ -7,13 +7,11 @@ import dev.tasuki.attempt.Notice;
 import dev.tasuki.attempt.NoticeRequest;
 import dev.tasuki.attempt.NoticeTold;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.workflow.InProcessTemporal;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,14 +34,7 @@ final class RememberingTest {
           "the alert has no label \"node\"",
           "/runbook start node-replace");
 
-  private final TestWorkflowEnvironment temporal =
-      TestWorkflowEnvironment.newInstance(
-          TestEnvironmentOptions.newBuilder()
-              .setWorkflowClientOptions(
-                  WorkflowClientOptions.newBuilder()
-                      .setDataConverter(TasukiData.converter())
-                      .build())
-              .build());
+  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private final Channel channel = new Channel();
 
   /** What people are told. */

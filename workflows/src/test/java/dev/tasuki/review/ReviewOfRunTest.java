@@ -12,15 +12,13 @@ import dev.tasuki.record.ReviewRecord;
 import dev.tasuki.record.Signed;
 import dev.tasuki.run.ReviewView;
 import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.workflow.InProcessTemporal;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.UpdateOptions;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.converter.EncodedValues;
-import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,14 +39,7 @@ final class ReviewOfRunTest {
   private static final Person JIRO = new Person("jiro", List.of("@sre"));
 
   private final List<PageRequest> paged = new CopyOnWriteArrayList<>();
-  private final TestWorkflowEnvironment temporal =
-      TestWorkflowEnvironment.newInstance(
-          TestEnvironmentOptions.newBuilder()
-              .setWorkflowClientOptions(
-                  WorkflowClientOptions.newBuilder()
-                      .setDataConverter(TasukiData.converter())
-                      .build())
-              .build());
+  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private WorkflowStub review = temporal.getWorkflowClient().newUntypedWorkflowStub("none");
 
   @BeforeEach

@@ -13,13 +13,11 @@ import dev.tasuki.record.SwitchScope;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.switchboard.Pause;
 import dev.tasuki.switchboard.Switchboard;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.workflow.InProcessTemporal;
 import io.temporal.client.UpdateOptions;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
-import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.Workflow;
@@ -40,14 +38,7 @@ final class SwitchesOfNamespaceTest {
   private static final Person KEN = new Person("ken", List.of("@sre"));
   private static final Person CHIE = new Person("chie", List.of("@sre"));
 
-  private final TestWorkflowEnvironment temporal =
-      TestWorkflowEnvironment.newInstance(
-          TestEnvironmentOptions.newBuilder()
-              .setWorkflowClientOptions(
-                  WorkflowClientOptions.newBuilder()
-                      .setDataConverter(TasukiData.converter())
-                      .build())
-              .build());
+  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private WorkflowStub switches = stub("none", "none");
   private int clicks;
 

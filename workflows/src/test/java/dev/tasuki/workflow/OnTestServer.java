@@ -23,7 +23,6 @@ import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.testing.WorkflowReplayer;
 import io.temporal.worker.Worker;
-import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -101,7 +100,7 @@ abstract class OnTestServer {
             .setWorkflowClientOptions(
                 WorkflowClientOptions.newBuilder().setDataConverter(data).build())
             .setWorkerFactoryOptions(
-                WorkerFactoryOptions.newBuilder().setWorkflowCacheSize(cache).build());
+                InProcessTemporal.workers().setWorkflowCacheSize(cache).build());
     options.registerSearchAttribute(RunTags.KEY.getName(), RunTags.KEY.getValueType());
     RunAttributes.ALL.forEach(
         key -> options.registerSearchAttribute(key.getName(), key.getValueType()));

@@ -49,7 +49,7 @@ final class PlayedPeople {
   private final PlayedHands hands;
   private final RunPaths runs;
   private final Ledger ledger;
-  private final Executor threads;
+
   private final SpokenTo spokenTo;
   private final Runnable stop;
   private final List<String> groups;
@@ -89,7 +89,7 @@ final class PlayedPeople {
     this.hands = hands;
     this.runs = runs;
     this.ledger = ledger;
-    this.threads = threads;
+
     this.spokenTo = new SpokenTo(client, signer, threads);
     this.stop = stop;
     this.groups = groups;
@@ -202,7 +202,7 @@ final class PlayedPeople {
 
   private void begin(Runnable deed) {
     busy.register();
-    threads.execute(
+    Thread.startVirtualThread(
         () -> {
           try {
             deed.run();

@@ -2,88 +2,121 @@ package dev.tasuki.sandbox.trial;
 
 import dev.tasuki.lock.FairLock;
 import dev.tasuki.lock.HolderWatch;
-import dev.tasuki.lock.LockState;
-import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.payload.PayloadMemory;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.signature.Verifier;
 import dev.tasuki.workflow.RunTags;
 import dev.tasuki.workflow.RunbookWorkflow;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
-import io.temporal.activity.Activity;
+import io.grpc.ClientInterceptor;
+import io.grpc.Context;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.common.converter.EncodedValues;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
- * A Temporal server in this process, whose time is skipped, with one worker. Cases are played on it
- * one after the other: they share its clock.
+ * A Temporal server in this process, whose time is skipped, with one worker. Each case has its own,
+ * so that no lock and no time of one case reaches another.
  */
 final class Playground implements AutoCloseable {
   /** Of this process alone: a test decides nothing elsewhere. */
   static final SigningKeys KEYS = SigningKeys.make("test");
 
+  private static final Verifier VERIFIER = KEYS.verifier();
+
   /** One for all servers: what was played on one is replayed on another. */
-  private static final PayloadMemory LARGE_VALUES = new PayloadMemory();
+  private static final DataConverter DATA = TasukiData.converter(Optional.of(new PayloadMemory()));
+
+  /**
+   * A worker stops its thread pools one after the other, and looks this often whether one has
+   * stopped. With Temporal's 250 ms, stopping takes several times as long as a case.
+   */
+  private static final Duration SHUTDOWN_CHECK = Duration.ofMillis(1);
+
+  /**
+   * Prints a stack trace at level INFO when a server stops before it has heard that a poll was
+   * cancelled. The field keeps the logger, and so its level.
+   */
+  private static final Logger LATE_CANCELLATIONS = Logger.getLogger(Context.class.getName());
+
+  static {
+    LATE_CANCELLATIONS.setLevel(Level.WARNING);
+  }
 
   private final TestWorkflowEnvironment server;
-  private final Map<String, Player> players = new ConcurrentSkipListMap<>();
-
-  /** What acts for the runs of a case, and what sees them. */
-  private record Player(DynamicActivity hands, Consumer<RunView> lookout) {}
+  private volatile Runnable broken = () -> {};
+  private volatile Consumer<RunView> seen = _ -> {};
 
   Playground(Instant begins) {
-    WorkerFactoryOptions factory =
-        WorkerFactoryOptions.newBuilder().setWorkerInterceptors(new Lookout(this::seen)).build();
-    this.server = server(begins, factory);
+    this.server =
+        server(
+            begins,
+            List.of(new RefusedCancellations(() -> broken.run())),
+            new Lookout(view -> seen.accept(view)));
+  }
+
+  /**
+   * Starts the worker.
+   *
+   * @param seen is shown each run whenever it has done all it can for now
+   * @param broken is told when the server has broken a run
+   */
+  void start(DynamicActivity hands, Consumer<RunView> seen, Runnable broken) {
+    this.seen = seen;
+    this.broken = broken;
     Worker worker = server.newWorker(TaskQueues.DEFAULT, oneAfterTheOther());
-    RunbookWorkflow.register(worker, KEYS.verifier());
+    RunbookWorkflow.register(worker, VERIFIER);
     worker.registerWorkflowImplementationTypes(FairLock.class);
-    HolderWatch watch = this::watched;
-    worker.registerActivitiesImplementations(watch);
-    worker.registerActivitiesImplementations(new Stage());
+    HolderWatch watch =
+        _ -> {
+          throw nobodyIsGone();
+        };
+    worker.registerActivitiesImplementations(watch, hands);
     server.start();
   }
 
   /**
-   * Nothing is killed in a trial: who has a lock gives it back. While nobody waits for that, it is
-   * looked at once an hour, so that a wait of days is skipped in no time.
+   * Nothing is killed in a trial: who has a lock gives it back. So the lock need not look again,
+   * which it would do 168 times in a wait of a week.
    */
-  private HolderWatch.Answer watched(String key) {
-    LockState state =
-        server
-            .getWorkflowClient()
-            .newUntypedWorkflowStub(LockWorkflow.idOf(key))
-            .query(LockWorkflow.STATE, LockState.class);
-    if (state.queue().isEmpty()) {
-      return new HolderWatch.Answer(List.of());
-    }
-    throw HolderWatch.allThere();
+  private static ApplicationFailure nobodyIsGone() {
+    ApplicationFailure failure = HolderWatch.allThere();
+    failure.setNextRetryDelay(Duration.ofDays(365));
+    return failure;
   }
 
   /** A server for cases, or for replaying. */
-  static TestWorkflowEnvironment server(Instant begins, WorkerFactoryOptions factory) {
+  static TestWorkflowEnvironment server(
+      Instant begins, List<ClientInterceptor> calls, WorkerInterceptor... interceptors) {
+    WorkerFactoryOptions factory =
+        WorkerFactoryOptions.newBuilder()
+            .setWorkerInterceptors(interceptors)
+            .setShutdownCheckInterval(SHUTDOWN_CHECK)
+            .build();
     TestEnvironmentOptions.Builder options =
         TestEnvironmentOptions.newBuilder()
             .setInitialTime(begins)
+            .setWorkflowServiceStubsOptions(
+                WorkflowServiceStubsOptions.newBuilder().setGrpcClientInterceptors(calls).build())
             .setWorkflowClientOptions(
-                WorkflowClientOptions.newBuilder()
-                    .setDataConverter(TasukiData.converter(Optional.of(LARGE_VALUES)))
-                    .build())
+                WorkflowClientOptions.newBuilder().setDataConverter(DATA).build())
             .setWorkerFactoryOptions(factory);
     options.registerSearchAttribute(RunTags.KEY.getName(), RunTags.KEY.getValueType());
     return TestWorkflowEnvironment.newInstance(options.build());
@@ -91,7 +124,10 @@ final class Playground implements AutoCloseable {
 
   /** Calls at the same moment are answered in the order in which the run made them. */
   private static WorkerOptions oneAfterTheOther() {
-    return unhurried().setMaxConcurrentActivityExecutionSize(1).build();
+    return unhurried()
+        .setMaxConcurrentActivityExecutionSize(1)
+        .setMaxConcurrentActivityTaskPollers(1)
+        .build();
   }
 
   /** On a busy machine a workflow's thread may not come to run for seconds. */
@@ -101,44 +137,6 @@ final class Playground implements AutoCloseable {
 
   TestWorkflowEnvironment server() {
     return server;
-  }
-
-  /**
-   * A case begins.
-   *
-   * @param id of its run; those that it starts have ids that begin with this one
-   */
-  void enter(String id, DynamicActivity hands, Consumer<RunView> lookout) {
-    players.put(id, new Player(hands, lookout));
-  }
-
-  void leave(String id) {
-    players.remove(id);
-  }
-
-  private Optional<Player> of(String run) {
-    return players.entrySet().stream()
-        .filter(entry -> run.equals(entry.getKey()) || run.startsWith(entry.getKey() + ":"))
-        .map(Map.Entry::getValue)
-        .findFirst();
-  }
-
-  private void seen(RunView view) {
-    of(view.id()).ifPresent(player -> player.lookout().accept(view));
-  }
-
-  /** The one activity of all cases. */
-  private final class Stage implements DynamicActivity {
-    @Override
-    public Object execute(EncodedValues arguments) {
-      String run =
-          Objects.requireNonNullElse(Activity.getExecutionContext().getInfo().getWorkflowId(), "");
-      return of(run)
-          .orElseThrow(
-              () -> ApplicationFailure.newNonRetryableFailure("the case is over: " + run, "over"))
-          .hands()
-          .execute(arguments);
-    }
   }
 
   @Override

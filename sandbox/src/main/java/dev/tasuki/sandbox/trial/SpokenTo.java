@@ -15,10 +15,7 @@ record SpokenTo(WorkflowClient client, Signer signer, Executor threads) {
   /** Of real time; a run answers at once. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /**
-   * The run stands still for good. The server in this process refuses a task that cancels an
-   * activity which has ended meanwhile, and every later task too; a real server takes it.
-   */
+  /** The run does not answer: the server has broken it. */
   static final class StandsStill extends RuntimeException {
     private static final long serialVersionUID = 1;
 

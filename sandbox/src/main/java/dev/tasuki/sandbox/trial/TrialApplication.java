@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.trial;
 
+import dev.tasuki.message.TerminalLanguage;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.Console;
@@ -48,7 +49,7 @@ public final class TrialApplication {
     PrintStream out = new PrintStream(to, true, StandardCharsets.UTF_8);
     boolean live = terminal && !environment.getOrDefault("TERM", "dumb").equals("dumb");
     boolean color = live && environment.getOrDefault("NO_COLOR", "").isEmpty();
-    TrialText text = new TrialText(language(environment), color);
+    TrialText text = new TrialText(TerminalLanguage.of(environment), color);
     Optional<TrialOptions> options = TrialOptions.of(arguments);
     if (options.isEmpty()) {
       out.println(text.messages().text("usage"));
@@ -64,16 +65,6 @@ public final class TrialApplication {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static Locale language(Map<String, String> environment) {
-    for (String name : List.of("LC_ALL", "LC_MESSAGES", "LANG")) {
-      String value = environment.getOrDefault(name, "");
-      if (!value.isEmpty()) {
-        return value.startsWith("ja") ? Locale.JAPANESE : Locale.ENGLISH;
-      }
-    }
-    return Locale.ENGLISH;
   }
 
   private int watch(TrialRunner runner) throws IOException {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -82,8 +83,19 @@ final class TrialRun {
               stop,
               id);
       people = played;
-      playground.enter(id, hands, this::seen);
+      playground.start(
+          hands,
+          this::seen,
+          () -> {
+            ledger.standsStill();
+            // Not in the thread that brings the server's answers.
+            var _ = CompletableFuture.runAsync(stop);
+          });
       Optional<RunOutcome> outcome = outcome(client);
+      if (ledger.stoodStill()) {
+        // Who has spoken to a broken run would wait for its answer for most of a minute.
+        threads.shutdownNow();
+      }
       played.end();
       played
           .unasked()
@@ -93,8 +105,6 @@ final class TrialRun {
                       "%s at \"%s\" was never asked (line %d)"
                           .formatted(act.by(), act.at(), act.place().line())));
       return new Left(ledger, view(id), outcome, histories(client));
-    } finally {
-      playground.leave(id);
     }
   }
 

@@ -4,7 +4,6 @@ import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.trial.TrialCase;
 import dev.tasuki.workflow.RunbookWorkflow;
 import io.temporal.common.WorkflowExecutionHistory;
-import io.temporal.worker.WorkerFactoryOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Plays cases, one after the other, and replays what they left in the history. */
 final class TrialRunner implements AutoCloseable {
+  private static final int MOST_ATTEMPTS = 20;
+
   private @Nullable Replays replays;
   private int replayed;
 
@@ -28,19 +29,9 @@ final class TrialRunner implements AutoCloseable {
       return new CaseResult(
           trial, Optional.empty(), findings, Duration.ofNanos(System.nanoTime() - begin));
     }
-    try (Playground playground = new Playground(trial.begins())) {
-      return play(runbook, trial, playground);
-    }
-  }
-
-  /** The same where others have been played before, so that time has gone on. */
-  CaseResult play(PinnedRunbook runbook, TrialCase trial, Playground playground) {
     long begin = System.nanoTime();
     PinnedRunbook played = PlayedGuards.in(runbook, trial);
-    TrialRun.Left left = new TrialRun(played, trial).run(playground);
-    if (left.ledger().stoodStill()) {
-      return play(runbook, trial);
-    }
+    TrialRun.Left left = run(played, trial);
     List<String> troubles = new ArrayList<>();
     boolean ended = left.view().filter(view -> view.state().ended()).isPresent();
     if (ended) {
@@ -58,6 +49,22 @@ final class TrialRunner implements AutoCloseable {
         Duration.ofNanos(System.nanoTime() - begin));
   }
 
+  /** A run that its server broke says nothing of the runbook, and is played again. */
+  private static TrialRun.Left run(PinnedRunbook runbook, TrialCase trial) {
+    for (int attempt = 1; ; attempt++) {
+      try (Playground playground = new Playground(trial.begins())) {
+        TrialRun.Left left = new TrialRun(runbook, trial).run(playground);
+        if (!left.ledger().stoodStill()) {
+          return left;
+        }
+        if (attempt == MOST_ATTEMPTS) {
+          left.ledger().trouble("the test server broke the run %d times".formatted(attempt));
+          return left;
+        }
+      }
+    }
+  }
+
   /** How many histories were replayed so far. */
   int replayed() {
     return replayed;
@@ -65,8 +72,7 @@ final class TrialRunner implements AutoCloseable {
 
   private Replays replays(TrialCase trial) {
     if (replays == null) {
-      replays =
-          new Replays(Playground.server(trial.begins(), WorkerFactoryOptions.getDefaultInstance()));
+      replays = new Replays(Playground.server(trial.begins(), List.of()));
     }
     return replays;
   }

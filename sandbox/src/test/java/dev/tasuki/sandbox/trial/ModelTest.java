@@ -7,10 +7,8 @@ import dev.tasuki.problem.Severity;
 import dev.tasuki.sandbox.trial.model.Written;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -27,11 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ModelTest {
   private static final int RUNBOOKS = Integer.getInteger("tasuki.model.runbooks", 300);
   private static final long SEED = Long.getLong("tasuki.model.seed", 1);
-  private static final Instant BEGIN = Instant.parse("2026-11-22T09:00:00Z");
   private static final int AT_ONCE = 2;
-
-  /** Played on one server, till its history has grown enough. */
-  private static final int ON_ONE_SERVER = 100;
 
   @Test
   void randomRunbooksDoWhatTheModelSays(@TempDir Path folder) throws Exception {
@@ -64,23 +58,15 @@ final class ModelTest {
   private static boolean playAll(Queue<TrialFile> left, Queue<String> wrong, AtomicInteger replayed)
       throws Exception {
     try (TrialRunner runner = new TrialRunner()) {
-      while (!left.isEmpty()) {
-        try (Playground playground = new Playground(BEGIN)) {
-          boolean fine = true;
-          for (int i = 0; fine && i < ON_ONE_SERVER && !left.isEmpty(); i++) {
-            Optional<TrialFile> file = Optional.ofNullable(left.poll());
-            // What went wrong may have left its locks and its clock behind.
-            fine = file.isPresent() && play(runner, playground, file.get(), wrong);
-          }
-        }
+      for (TrialFile file = left.poll(); file != null; file = left.poll()) {
+        play(runner, file, wrong);
       }
       replayed.addAndGet(runner.replayed());
     }
     return true;
   }
 
-  private static boolean play(
-      TrialRunner runner, Playground playground, TrialFile file, Queue<String> wrong)
+  private static void play(TrialRunner runner, TrialFile file, Queue<String> wrong)
       throws Exception {
     List<String> errors =
         file.problems().stream()
@@ -89,15 +75,13 @@ final class ModelTest {
             .toList();
     if (!errors.isEmpty() || file.trial().isEmpty()) {
       wrong.add(story(file, errors));
-      return false;
+      return;
     }
     CaseResult result =
-        runner.play(
-            file.runbook().orElseThrow(), file.trial().get().cases().getFirst(), playground);
+        runner.play(file.runbook().orElseThrow(), file.trial().get().cases().getFirst());
     if (!result.passed()) {
       wrong.add(story(file, result.findings()));
     }
-    return result.passed();
   }
 
   /** With its seed and both files, so that it can be had again. */
