@@ -6,7 +6,6 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.json.Json;
 import dev.tasuki.payload.PayloadStore;
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class HandsActivity implements DynamicActivity {
   private static final Logger LOG = LoggerFactory.getLogger(HandsActivity.class);
 
-  private final SortedMap<String, Hand<?, ?>> hands;
+  private final HandList hands;
   private final SortedMap<String, EngineActivity<?, ?>> engine;
   private final Credentials credentials;
   private final FailureMapper failures;
@@ -56,29 +55,23 @@ public final class HandsActivity implements DynamicActivity {
    * @param failures readers of the exceptions of the hands' clients
    * @param restoredAt when Temporal's database was last restored from a backup
    * @param store for evidence; absent where none is configured
-   * @throws IllegalArgumentException when two have one name
+   * @throws IllegalArgumentException when two activities have one name
    */
   public HandsActivity(
-      List<? extends Hand<?, ?>> hands,
+      HandList hands,
       List<? extends EngineActivity<?, ?>> engine,
       Credentials credentials,
       Switches switches,
       List<FailureReader> failures,
       Optional<PayloadStore> store,
       Optional<Instant> restoredAt) {
-    SortedMap<String, Hand<?, ?>> handsByName = new TreeMap<>();
-    for (Hand<?, ?> hand : hands) {
-      if (handsByName.put(hand.contract().name(), hand) != null) {
-        throw new IllegalArgumentException("two hands do " + hand.contract().name());
-      }
-    }
     SortedMap<String, EngineActivity<?, ?>> engineByName = new TreeMap<>();
     for (EngineActivity<?, ?> activity : engine) {
       if (engineByName.put(activity.name(), activity) != null) {
         throw new IllegalArgumentException("two activities are named " + activity.name());
       }
     }
-    this.hands = Collections.unmodifiableSortedMap(handsByName);
+    this.hands = hands;
     this.engine = Collections.unmodifiableSortedMap(engineByName);
     this.credentials = credentials;
     this.switches = switches;
@@ -95,33 +88,12 @@ public final class HandsActivity implements DynamicActivity {
     if (own != null) {
       return run(own, name, departure(context), arguments);
     }
-    Hand<?, ?> hand = hands.get(ActivityNames.actionOf(name));
-    if (hand == null) {
-      throw failures.map(
-          noHand(ActivityNames.actionOf(name)), new FailureMapper.Progress(name, false, false));
+    String action = ActivityNames.actionOf(name);
+    Optional<Hand<?, ?>> hand = hands.find(action);
+    if (hand.isEmpty()) {
+      throw failures.map(hands.missing(action), new FailureMapper.Progress(name, false, false));
     }
-    return run(hand, name, context, arguments);
-  }
-
-  /** Some contracts come before their hands, so that runbooks can be written against them. */
-  private static RunbookException noHand(String action) {
-    if (ContractOnly.actions().contains(action)) {
-      return new RunbookException(
-          RunbookError.ACTION_WITHOUT_HAND,
-          ("this version of Tasuki has no hand for \"%s\", only its contract; nothing was done: do"
-                  + " it by hand (docs/actions.md says how), or take a version that has one")
-              .formatted(action));
-    }
-    return StandardCatalogue.get().find(action).isPresent()
-        ? new RunbookException(
-            RunbookError.TARGET_UNCONFIGURED,
-            ("this worker cannot do \"%s\": its tasuki.yml does not configure the system that it"
-                    + " works with; nothing was done")
-                .formatted(action))
-        : new RunbookException(
-            RunbookError.ACTION_UNKNOWN,
-            "this worker has no hand for \"%s\"; start a worker of a newer release"
-                .formatted(action));
+    return run(hand.get(), name, context, arguments);
   }
 
   private <I extends Record> Object run(

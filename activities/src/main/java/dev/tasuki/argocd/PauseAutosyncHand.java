@@ -20,12 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
-final class PauseAutosyncHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  PauseAutosyncHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record PauseAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

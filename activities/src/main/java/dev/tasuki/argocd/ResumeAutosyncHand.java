@@ -19,12 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Takes back this run's own pause of an automated sync. */
-final class ResumeAutosyncHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  ResumeAutosyncHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

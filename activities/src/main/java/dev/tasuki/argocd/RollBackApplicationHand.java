@@ -21,14 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Has Argo CD bring back what an Application had deployed before. */
-final class RollBackApplicationHand implements ObjectHand<Input, OperationEnd> {
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  RollBackApplicationHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
+public record RollBackApplicationHand(KubernetesClients clients, InstantSource clock)
+    implements ObjectHand<Input, OperationEnd> {
 
   @Override
   public ActionContract<Input, OperationEnd> contract() {

@@ -20,16 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Has Argo CD sync an Application. */
-final class SyncApplicationHand implements ObjectHand<Input, OperationEnd> {
+public record SyncApplicationHand(KubernetesClients clients, InstantSource clock)
+    implements ObjectHand<Input, OperationEnd> {
   private static final int SHOWN = 10;
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  SyncApplicationHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, OperationEnd> contract() {

@@ -18,15 +18,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Asks Argo CD to break off an operation. */
-final class TerminateOperationHand implements ObjectHand<Input, Output> {
+public record TerminateOperationHand(KubernetesClients clients)
+    implements ObjectHand<Input, Output> {
   private static final Map<String, Object> TERMINATE =
       Map.of("status", Map.of("operationState", Map.of("phase", ArgoApplication.TERMINATING)));
-
-  private final KubernetesClients clients;
-
-  TerminateOperationHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

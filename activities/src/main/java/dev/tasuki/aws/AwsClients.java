@@ -9,6 +9,20 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  * callers. All throw {@code TARGET_UNCONFIGURED}.
  */
 public interface AwsClients {
+
+  AwsClients NONE =
+      new AwsClients() {
+        @Override
+        public AutoScalingClient autoScaling(Target target) {
+          throw ConfiguredAccounts.unconfigured(target);
+        }
+
+        @Override
+        public Ec2Client ec2(Target target) {
+          throw ConfiguredAccounts.unconfigured(target);
+        }
+      };
+
   AutoScalingClient autoScaling(Target target);
 
   Ec2Client ec2(Target target);

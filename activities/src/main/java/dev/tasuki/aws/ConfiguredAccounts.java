@@ -58,7 +58,7 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
 
   @Override
   public AutoScalingClient autoScaling(Target target) {
-    Account account = account(target);
+    Account account = of(target);
     return autoScaling.computeIfAbsent(
         place(target, account),
         place ->
@@ -69,7 +69,7 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
 
   @Override
   public Ec2Client ec2(Target target) {
-    Account account = account(target);
+    Account account = of(target);
     return ec2.computeIfAbsent(
         place(target, account),
         place ->
@@ -89,12 +89,12 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
    * @throws RunbookException {@code TARGET_UNCONFIGURED}
    */
   Account of(Target target) {
-    return account(target);
+    return find(target.account()).orElseThrow(() -> unconfigured(target));
   }
 
   /** The region that is meant where a target stands; throws likewise. */
   String region(Target target) {
-    return place(target, account(target)).region();
+    return place(target, of(target)).region();
   }
 
   /** A client of STS in a region, as the account; empty for the worker's own identity. */
@@ -109,16 +109,12 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
         .orElseGet(() -> DefaultCredentialsProvider.builder().build());
   }
 
-  private Account account(Target target) {
-    Account account = accounts.get(target.account());
-    if (account == null) {
-      throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          target.account().isEmpty()
-              ? "\"%s\" stands in no AWS account; name one in tasuki.yml".formatted(target.name())
-              : "this worker's configuration has no account \"%s\"".formatted(target.account()));
-    }
-    return account;
+  static RunbookException unconfigured(Target target) {
+    return new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        target.account().isEmpty()
+            ? "\"%s\" stands in no AWS account; name one in tasuki.yml".formatted(target.name())
+            : "this worker's configuration has no account \"%s\"".formatted(target.account()));
   }
 
   private static Place place(Target target, Account account) {

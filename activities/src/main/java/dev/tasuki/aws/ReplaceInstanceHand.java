@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 import software.amazon.awssdk.services.autoscaling.model.Activity;
 
 /** Has an Auto Scaling group replace the instance behind a node. */
-final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
+public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
   private final AwsClients accounts;
   private final GroupMembers members;
   private final Nodes nodes;
 
-  ReplaceInstanceHand(AwsClients accounts, KubernetesClients clusters) {
+  public ReplaceInstanceHand(AwsClients accounts, KubernetesClients clusters) {
     this.accounts = accounts;
     this.members = new GroupMembers(accounts);
     this.nodes = new Nodes(clusters);

@@ -34,17 +34,10 @@ import java.util.stream.Collectors;
  * cert-manager acts on. Whoever repeats this knows by the note whether the condition is still to be
  * set: a revision that is higher has been issued since.
  */
-final class RenewCertificateHand implements ObjectHand<Input, Output> {
+public record RenewCertificateHand(KubernetesClients clients, InstantSource clock)
+    implements ObjectHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String ISSUING = "Issuing";
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  RenewCertificateHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

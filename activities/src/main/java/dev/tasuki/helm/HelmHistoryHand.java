@@ -18,15 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Has helm tell the history of a release. */
-final class HelmHistoryHand implements PreparingHand<Input, Output> {
+public record HelmHistoryHand(ToolJob tool) implements PreparingHand<Input, Output> {
   private static final int MOST = 20;
   private static final Set<String> WAS_DEPLOYED = Set.of("deployed", "superseded");
-
-  private final ToolJob tool;
-
-  HelmHistoryHand(ToolJob tool) {
-    this.tool = tool;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

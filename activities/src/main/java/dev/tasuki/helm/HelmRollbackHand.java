@@ -12,15 +12,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** Has helm roll a release back. */
-final class HelmRollbackHand implements PreparingHand<Input, Output> {
+public record HelmRollbackHand(ToolJob tool) implements PreparingHand<Input, Output> {
   /** By which helm gives up before Kubernetes ends it: then it says why. */
   private static final Duration EARLIER = Duration.ofSeconds(15);
-
-  private final ToolJob tool;
-
-  HelmRollbackHand(ToolJob tool) {
-    this.tool = tool;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -21,18 +21,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Asks the API server what the worker's identities may do. */
-final class AccessReviewHand implements ReadingHand<Input, Output> {
+public record AccessReviewHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final Pattern ASK =
       Pattern.compile(
           "(?<verb>[a-z*]{1,63}) (?<resource>[a-z0-9*-]{1,63})(\\.(?<group>[a-z0-9.-]{1,253}))?"
               + "(/(?<sub>[a-z0-9*-]{1,63}))?( (?<namespace>[a-z0-9-]{1,63}))?");
   private static final Set<String> READS = Set.of("get", "list", "watch");
-
-  private final KubernetesClients clients;
-
-  AccessReviewHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -27,18 +27,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Asks an API server how it is; that it does not answer is an answer. */
-final class ApiHealthHand implements ReadingHand<Input, Output> {
+public record ApiHealthHand(KubernetesClients clients, LongSupplier nanos)
+    implements ReadingHand<Input, Output> {
   private static final int CHECKS = 50;
   private static final Pattern FAILED = Pattern.compile("(?m)^\\[-]([^\\s]{1,200})");
   private static final Pattern MINOR = Pattern.compile("v[0-9]{1,4}\\.([0-9]{1,6}).*");
-
-  private final KubernetesClients clients;
-  private final LongSupplier nanos;
-
-  ApiHealthHand(KubernetesClients clients, LongSupplier nanos) {
-    this.clients = clients;
-    this.nanos = nanos;
-  }
 
   /** What came back, and how long it took. */
   private record Answer(int code, String body, long millis) {}

@@ -27,19 +27,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Approves or denies a CertificateSigningRequest. */
-final class DecideCsrHand implements ObjectHand<Input, Output> {
+public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
+    implements ObjectHand<Input, Output> {
   private static final String APPROVED = "Approved";
   private static final String DENIED = "Denied";
   private static final String APPROVAL = "approval";
   private static final int LIST = 500;
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  DecideCsrHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

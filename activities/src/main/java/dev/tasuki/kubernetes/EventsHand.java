@@ -28,17 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads events. */
-final class EventsHand implements ReadingHand<Input, Output> {
+public record EventsHand(KubernetesClients clients, InstantSource clock)
+    implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
   private static final int WORD = 128;
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  EventsHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

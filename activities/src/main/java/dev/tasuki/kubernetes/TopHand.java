@@ -33,14 +33,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Asks the metrics API who uses how much. */
-final class TopHand implements ReadingHand<Input, Output> {
+public record TopHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
-
-  private final KubernetesClients clients;
-
-  TopHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -22,15 +22,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Has a mesh's own tool look for what is wrong. */
-final class CheckMeshHand implements PreparingHand<Input, Output> {
+public record CheckMeshHand(ToolJob tool) implements PreparingHand<Input, Output> {
   private static final List<String> LEVELS = List.of("error", "warning", "info");
   private static final int WORD = 128;
-
-  private final ToolJob tool;
-
-  CheckMeshHand(ToolJob tool) {
-    this.tool = tool;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.type.DurationText;
 import java.util.List;
 import java.util.Locale;
@@ -46,13 +47,13 @@ final class ActionsPage {
             contract.name(),
             contract.name().replace(".", ""),
             contract.summary(),
-            ContractOnly.actions().contains(contract.name()) ? "contract only" : "yes");
+            ShippedHands.unconnected().contractOnly(contract.name()) ? "contract only" : "yes");
   }
 
   private static String action(ActionContract<?, ?> contract, RecordTables records) {
     StringBuilder page = new StringBuilder();
     page.append("\n## `%s`\n\n%s\n\n".formatted(contract.name(), contract.summary()));
-    if (ContractOnly.actions().contains(contract.name())) {
+    if (ShippedHands.unconnected().contractOnly(contract.name())) {
       page.append("**Contract only**: this version has no hand for it.\n\n");
     }
     page.append(promise(contract));

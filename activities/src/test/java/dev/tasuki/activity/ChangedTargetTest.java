@@ -14,6 +14,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.people.DoTask;
+import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.drain.ChangedDrains;
 import dev.tasuki.kubernetes.node.ChangedNodes;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -132,7 +134,7 @@ class ChangedTargetTest {
         .filter(contract -> contract.risk().changes())
         // What a person does rests on no facts that a hand reads.
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
-        .filter(contract -> ShippedHands.names().contains(contract.name()))
+        .filter(contract -> !ShippedHands.unconnected().contractOnly(contract.name()))
         .filter(contract -> !ON_A_REAL_CONTROL_PLANE.containsKey(contract.name()))
         .toList();
   }
@@ -164,7 +166,7 @@ class ChangedTargetTest {
   private static ActionAnswer run(Scene scene, ActionCall call) {
     HANDS.set(
         new HandsActivity(
-            List.of(scene.hand()),
+            new HandList(List.of(scene.hand()), Set.of()),
             List.of(),
             new Believing(),
             _ -> {},
@@ -243,7 +245,9 @@ class ChangedTargetTest {
     for (String test : new TreeSet<>(ON_A_REAL_CONTROL_PLANE.values())) {
       assertThat(Files.readString(REAL.resolve(test + ".java"))).contains("assertStale(");
     }
-    assertThat(ShippedHands.names()).containsAll(ON_A_REAL_CONTROL_PLANE.keySet());
+    assertThat(ShippedHands.unconnected().all())
+        .extracting(hand -> hand.contract().name())
+        .containsAll(ON_A_REAL_CONTROL_PLANE.keySet());
   }
 
   @Test

@@ -9,10 +9,7 @@ import dev.tasuki.type.ValueType;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,15 +31,5 @@ class ContractsTest {
     }
 
     assertThat(new Inputs(contract.name()).decode(example, contract.input())).isNotNull();
-  }
-
-  @Test
-  void everyContractHasAHandOrIsKnownToHaveNone() {
-    SortedSet<String> accounted = new TreeSet<>(ShippedHands.names());
-    accounted.addAll(ContractOnly.actions());
-
-    assertThat(accounted)
-        .containsExactlyElementsOf(contracts().stream().map(ActionContract::name).toList());
-    assertThat(ContractOnly.actions()).doesNotContainAnyElementsOf(ShippedHands.names());
   }
 }

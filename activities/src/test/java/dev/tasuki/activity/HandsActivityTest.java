@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -74,7 +75,7 @@ class HandsActivityTest {
   private final ThroughTemporal temporal =
       new ThroughTemporal(
           new HandsActivity(
-              List.of(hand),
+              new HandList(List.of(hand), Set.of("slack.post")),
               List.of(new Echo()),
               credentials,
               _ -> {},
@@ -163,7 +164,7 @@ class HandsActivityTest {
 
   @Test
   void anActionThatHasOnlyAContractSaysThatThisVersionHasNoHand() {
-    String action = ContractOnly.actions().first();
+    String action = "alert.state";
     assertThatThrownBy(() -> temporal.call(action, Calls.of("op", "undo"), ActionAnswer.class))
         .satisfies(
             thrown -> {

@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class SwitchedHandsTest {
   private final ThroughTemporal temporal =
       new ThroughTemporal(
           new HandsActivity(
-              List.of(hand),
+              new HandList(List.of(hand), Set.of()),
               List.of(),
               credentials,
               change -> switches.check(change),

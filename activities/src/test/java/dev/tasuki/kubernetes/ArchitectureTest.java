@@ -1,6 +1,5 @@
 package dev.tasuki.kubernetes;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,19 +46,7 @@ class ArchitectureTest {
               Map.entry(WORKLOAD, Set.of(ACCESS, VIEW, READ, OBJECT)),
               Map.entry(CONTAINER, Set.of(ACCESS, VIEW, READ, OBJECT)),
               Map.entry(CERTIFICATE, Set.of()),
-              Map.entry(
-                  ENTRY,
-                  Set.of(
-                      ACCESS,
-                      VIEW,
-                      READ,
-                      OBJECT,
-                      NODE,
-                      DRAIN,
-                      POD,
-                      WORKLOAD,
-                      CONTAINER,
-                      CERTIFICATE)),
+              Map.entry(ENTRY, Set.of(ACCESS, VIEW, READ, OBJECT, CERTIFICATE)),
               Map.entry("argocd", Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry("aws", Set.of(ACCESS, VIEW, NODE)),
               Map.entry("certmanager", Set.of(ACCESS, VIEW, OBJECT)),
@@ -104,17 +91,5 @@ class ArchitectureTest {
   @Test
   void roomsDoNotKnowEachOtherInCircles() {
     slices().matching("dev.tasuki.kubernetes.(*)..").should().beFreeOfCycles().check(CLASSES);
-  }
-
-  @Test
-  void handsComeOutOfTheirRoomByItsListOnly() {
-    classes()
-        .that()
-        .haveSimpleNameEndingWith("Hand")
-        .and()
-        .areNotInterfaces()
-        .should()
-        .bePackagePrivate()
-        .check(CLASSES);
   }
 }

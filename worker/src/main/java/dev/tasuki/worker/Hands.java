@@ -1,31 +1,25 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.activity.Hand;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.activity.StoreEvidence;
-import dev.tasuki.argocd.ArgoHands;
 import dev.tasuki.aws.AwsFailures;
-import dev.tasuki.aws.AwsHands;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
 import dev.tasuki.aws.PresignedUploads;
-import dev.tasuki.certmanager.CertManagerHands;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.helm.HelmHands;
-import dev.tasuki.kubernetes.KubernetesHands;
+import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.container.PodWorks;
-import dev.tasuki.mesh.MeshHands;
+import dev.tasuki.kubernetes.node.Uploads;
 import dev.tasuki.pager.PageGroups;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStore;
-import dev.tasuki.people.TaskHand;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.slack.Announcer;
@@ -113,17 +107,6 @@ final class Hands {
       MoreHands more) {
     Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
     PodWorks works = new PodWorks(configuration.pods(), store);
-    List<Hand<?, ?>> hands =
-        new ArrayList<>(
-            KubernetesHands.all(
-                clusters, works, new PresignedUploads(accounts, Clock.systemUTC())));
-    hands.addAll(ArgoHands.all(clusters));
-    hands.addAll(CertManagerHands.all(clusters));
-    hands.addAll(HelmHands.all(clusters, works));
-    hands.addAll(MeshHands.all(clusters, works));
-    hands.addAll(more.hands());
-    hands.addAll(AwsHands.all(accounts, clusters));
-    hands.add(new TaskHand());
     List<EngineActivity<?, ?>> engine = new ArrayList<>();
     engine.add(new AskForPolicy(configuration));
     engine.add(new StepTargets(configuration));
@@ -141,11 +124,12 @@ final class Hands {
     engine.add(new AskForSwitches(client));
     engine.add(new StoreEvidence(store));
     Optional<Slack> slack = configuration.slack();
+    Optional<PostMessage> posting = Optional.empty();
     if (slack.isPresent()) {
       // Lives as long as the process; each call asks for the token anew, so that it can be rotated.
       SlackApi api =
           new SlackApi(slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL);
-      hands.add(new PostMessage(api, slack.get().channel()));
+      posting = Optional.of(new PostMessage(api, slack.get().channel()));
       Surroundings around =
           new Surroundings(
               new Mentions(configuration.people(), configuration.policy(), InstantSource.system()),
@@ -159,8 +143,9 @@ final class Hands {
       engine.add(
           counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
     }
+    Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
     return new HandsActivity(
-        hands,
+        ShippedHands.on(clusters, works, uploads, accounts, posting).with(more.hands()),
         engine,
         credentials,
         switches,

@@ -25,14 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Puts a container for debugging into a pod that runs. */
-final class DebugHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-  private final PodWorks works;
-
-  DebugHand(KubernetesClients clients, PodWorks works) {
-    this.clients = clients;
-    this.works = works;
-  }
+public record DebugHand(KubernetesClients clients, PodWorks works)
+    implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

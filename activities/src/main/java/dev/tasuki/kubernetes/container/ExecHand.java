@@ -29,19 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs an allowed command in a container. */
-final class ExecHand implements PreparingHand<Input, Output> {
+public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource clock)
+    implements PreparingHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
   private static final int GOING_AWAY = 1001;
-
-  private final KubernetesClients clients;
-  private final PodWorks works;
-  private final InstantSource clock;
-
-  ExecHand(KubernetesClients clients, PodWorks works, InstantSource clock) {
-    this.clients = clients;
-    this.works = works;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -23,21 +23,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sees from within a namespace what can be reached. */
-final class NetCheckHand implements PreparingHand<Input, Output> {
+public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSource clock)
+    implements PreparingHand<Input, Output> {
   private static final int LOG_BYTES = 4 * 1024;
   private static final int SHOWN_TARGETS = 18;
   private static final long CPU_MILLIS = 10;
   private static final long MEMORY_MIB = 32;
-
-  private final KubernetesClients clients;
-  private final PodWorks works;
-  private final InstantSource clock;
-
-  NetCheckHand(KubernetesClients clients, PodWorks works, InstantSource clock) {
-    this.clients = clients;
-    this.works = works;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -23,18 +23,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads what containers have written. */
-final class PodLogsHand implements ReadingHand<Input, Output> {
+public record PodLogsHand(KubernetesClients clients, PodWorks works)
+    implements ReadingHand<Input, Output> {
   private static final int PODS = 500;
   private static final int MOST = 50;
   private static final int ANSWER_BYTES = 48 * 1024;
-
-  private final KubernetesClients clients;
-  private final PodWorks works;
-
-  PodLogsHand(KubernetesClients clients, PodWorks works) {
-    this.clients = clients;
-    this.works = works;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -22,18 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Runs an allowed image once as a Job. */
-final class RunJobHand implements PreparingHand<Input, Output> {
+public record RunJobHand(KubernetesClients clients, PodWorks works, InstantSource clock)
+    implements PreparingHand<Input, Output> {
   private static final String MAIN = "main";
-
-  private final KubernetesClients clients;
-  private final PodWorks works;
-  private final InstantSource clock;
-
-  RunJobHand(KubernetesClients clients, PodWorks works, InstantSource clock) {
-    this.clients = clients;
-    this.works = works;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

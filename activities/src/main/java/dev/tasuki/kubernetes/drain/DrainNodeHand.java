@@ -20,18 +20,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Drains a node. */
-final class DrainNodeHand implements PreparingHand<Input, Output> {
+public record DrainNodeHand(KubernetesClients clients, InstantSource clock)
+    implements PreparingHand<Input, Output> {
   private static final int SHOWN_COMPLAINTS = 5;
-
-  private final KubernetesClients clients;
-  private final Nodes nodes;
-  private final InstantSource clock;
-
-  DrainNodeHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.nodes = new Nodes(clients);
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {
@@ -40,7 +31,7 @@ final class DrainNodeHand implements PreparingHand<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
+    Node node = new Nodes(clients).getToChange(attempt.call(), contract().name(), input.node());
     KubernetesClient client = clients.reading(attempt.call());
     PodsOfNode onNode = new PodsOfNode(client, input.node());
     List<Pod> pods = onNode.now();

@@ -21,18 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Sorts the pods of a node as a drain would. */
-final class DrainPlanHand implements ReadingHand<Input, Output> {
+public record DrainPlanHand(KubernetesClients clients, InstantSource clock)
+    implements ReadingHand<Input, Output> {
   private static final int SHOWN = 250;
-
-  private final KubernetesClients clients;
-  private final Nodes nodes;
-  private final InstantSource clock;
-
-  DrainPlanHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.nodes = new Nodes(clients);
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {
@@ -41,7 +32,7 @@ final class DrainPlanHand implements ReadingHand<Input, Output> {
 
   @Override
   public Output read(Input input, Attempt attempt) {
-    Node node = nodes.get(attempt.call(), input.node());
+    Node node = new Nodes(clients).get(attempt.call(), input.node());
     KubernetesClient client = clients.reading(attempt.call());
     PodFilters.Sorted sorted =
         new PodFilters(client, everything(node.getMetadata().getName()), clock.instant())

@@ -14,14 +14,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 
 /** Cordons a node, once, and marks it as this run's. */
-final class CordonNodeHand implements ObjectHand<Input, Output> {
-  private final Nodes nodes;
-  private final NodePatch patch;
-
-  CordonNodeHand(KubernetesClients clients) {
-    this.nodes = new Nodes(clients);
-    this.patch = new NodePatch(clients);
-  }
+public record CordonNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {
@@ -30,7 +23,7 @@ final class CordonNodeHand implements ObjectHand<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
+    Node node = new Nodes(clients).getToChange(attempt.call(), contract().name(), input.node());
     String uid = node.getMetadata().getUid();
     String mark = RunMark.of(attempt.call().run());
     if (NodeFields.unschedulable(node)) {
@@ -46,7 +39,7 @@ final class CordonNodeHand implements ObjectHand<Input, Output> {
         Nodes.identity(node),
         List.of("no new pods on node %s".formatted(input.node())),
         () -> {
-          patch.send(node, true, mark, attempt);
+          new NodePatch(clients).send(node, true, mark, attempt);
           return new Output(true, uid, mark);
         });
   }

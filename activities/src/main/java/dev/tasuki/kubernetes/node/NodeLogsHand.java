@@ -29,23 +29,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Asks the agent of a node for its logs, once, and waits until they are stored. */
-final class NodeLogsHand implements ObjectHand<Input, Output> {
+public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSource clock)
+    implements ObjectHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String API = "eks.amazonaws.com/v1alpha1";
   private static final String KIND = "NodeDiagnostic";
   private static final String ON_THE_NODE = "node";
-
-  private final KubernetesClients clients;
-  private final Nodes nodes;
-  private final Uploads uploads;
-  private final InstantSource clock;
-
-  NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSource clock) {
-    this.clients = clients;
-    this.nodes = new Nodes(clients);
-    this.uploads = uploads;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {
@@ -54,7 +43,7 @@ final class NodeLogsHand implements ObjectHand<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    Node node = nodes.getToChange(attempt.call(), contract().name(), input.node());
+    Node node = new Nodes(clients).getToChange(attempt.call(), contract().name(), input.node());
     Instant until = clock.instant().plus(input.within());
     OneObject place = place(input, attempt);
     Optional<GenericKubernetesResource> found = place.findToChange(contract().name());

@@ -25,15 +25,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Puts a taint on a node, once, and marks it as this run's. */
-final class TaintNodeHand implements ObjectHand<Input, Output> {
+public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String KUBERNETES_OWN = "node.kubernetes.io/";
   private static final String OUT_OF_SERVICE = KUBERNETES_OWN + "out-of-service";
-
-  private final KubernetesClients clients;
-
-  TaintNodeHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -17,14 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Takes back this run's own cordon. */
-final class UncordonNodeHand implements ObjectHand<Input, Output> {
-  private final Nodes nodes;
-  private final NodePatch patch;
-
-  UncordonNodeHand(KubernetesClients clients) {
-    this.nodes = new Nodes(clients);
-    this.patch = new NodePatch(clients);
-  }
+public record UncordonNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {
@@ -33,7 +26,8 @@ final class UncordonNodeHand implements ObjectHand<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    Optional<Node> node = nodes.findToChange(attempt.call(), contract().name(), input.node());
+    Optional<Node> node =
+        new Nodes(clients).findToChange(attempt.call(), contract().name(), input.node());
     String because = reasonToLeave(node, attempt);
     if (node.isEmpty() || !because.isEmpty()) {
       return Prepared.nothing(
@@ -46,7 +40,7 @@ final class UncordonNodeHand implements ObjectHand<Input, Output> {
         facts(node),
         List.of("node %s takes pods again".formatted(input.node())),
         () -> {
-          patch.send(node.get(), false, null, attempt);
+          new NodePatch(clients).send(node.get(), false, null, attempt);
           return new Output(true, "");
         });
   }

@@ -22,12 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Takes back this run's own taint. */
-final class UntaintNodeHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  UntaintNodeHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -24,16 +24,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Makes an object be as a manifest says. */
-final class ApplyObjectHand implements ObjectHand<Input, Output> {
+public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String CREATES = "there is none; it is made";
   private static final int MOST_TAKEN = 100;
   private static final String UID = "uid";
-
-  private final KubernetesClients clients;
-
-  ApplyObjectHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   /**
    * What would be done.

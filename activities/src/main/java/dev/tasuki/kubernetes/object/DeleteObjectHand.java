@@ -24,17 +24,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Deletes an object and waits until it is gone. */
-final class DeleteObjectHand implements ObjectHand<Input, Output> {
+public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
+    implements ObjectHand<Input, Output> {
   private static final String ASKED = "askedAt";
   private static final Duration PAUSE = Duration.ofSeconds(1);
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  DeleteObjectHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

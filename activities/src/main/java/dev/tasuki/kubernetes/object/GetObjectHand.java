@@ -17,12 +17,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
 /** Reads one object. */
-final class GetObjectHand implements ReadingHand<Input, KubernetesObject> {
-  private final KubernetesClients clients;
-
-  GetObjectHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record GetObjectHand(KubernetesClients clients)
+    implements ReadingHand<Input, KubernetesObject> {
 
   @Override
   public ActionContract<Input, KubernetesObject> contract() {

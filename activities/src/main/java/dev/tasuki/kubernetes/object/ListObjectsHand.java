@@ -22,16 +22,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Lists objects of a kind. */
-final class ListObjectsHand implements ReadingHand<Input, Output> {
+public record ListObjectsHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final long KEPT_CHARACTERS = 16L * 1024 * 1024;
   private static final Comparator<KubernetesObject> BY_NAME =
       Comparator.comparing(KubernetesObject::namespace).thenComparing(KubernetesObject::name);
-
-  private final KubernetesClients clients;
-
-  ListObjectsHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

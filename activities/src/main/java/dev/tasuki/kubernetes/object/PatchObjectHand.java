@@ -18,12 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Changes fields of an object. */
-final class PatchObjectHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  PatchObjectHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record PatchObjectHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   /** What would be done: the object as it is, and the fields of it that change. */
   private record Plan(OneObject object, GenericKubernetesResource found, List<String> fields) {

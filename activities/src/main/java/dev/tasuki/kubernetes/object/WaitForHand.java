@@ -26,18 +26,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Looks at an object until it is as asked for. */
-final class WaitForHand implements ReadingHand<Input, Output> {
+public record WaitForHand(KubernetesClients clients, InstantSource clock)
+    implements ReadingHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String BEGAN = "began";
   private static final String GONE = "gone";
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  WaitForHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

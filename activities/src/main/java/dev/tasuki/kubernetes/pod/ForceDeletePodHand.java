@@ -26,14 +26,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Forgets a pod whose node is gone for good. */
-final class ForceDeletePodHand implements PreparingHand<Input, Output> {
+public record ForceDeletePodHand(KubernetesClients clients)
+    implements PreparingHand<Input, Output> {
   private static final String NODE = "node";
-
-  private final KubernetesClients clients;
-
-  ForceDeletePodHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

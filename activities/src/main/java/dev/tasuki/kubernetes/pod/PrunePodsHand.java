@@ -37,7 +37,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Deletes pods that have ended. */
-final class PrunePodsHand implements PreparingHand<Input, Output> {
+public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
+    implements PreparingHand<Input, Output> {
   /** Name and UID of the pod whose deletion was sent last. */
   private static final String ASKED = "asked";
 
@@ -45,14 +46,6 @@ final class PrunePodsHand implements PreparingHand<Input, Output> {
   private static final String DELETED = "deleted";
   private static final int READ = 5_000;
   private static final int SHOWN = 15;
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  PrunePodsHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

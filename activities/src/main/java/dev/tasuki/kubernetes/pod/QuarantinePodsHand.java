@@ -26,12 +26,7 @@ import java.util.SortedMap;
 /**
  * Puts pods into quarantine: the policy first, so that none is without labels and yet connected.
  */
-final class QuarantinePodsHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  QuarantinePodsHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

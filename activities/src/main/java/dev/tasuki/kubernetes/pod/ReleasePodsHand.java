@@ -22,15 +22,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Lets pods out of quarantine; their labels first, so that none is connected and yet unknown. */
-final class ReleasePodsHand implements ObjectHand<Input, Output> {
+public record ReleasePodsHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String RELEASED = "released";
   private static final int MOST = 500;
-
-  private final KubernetesClients clients;
-
-  ReleasePodsHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -14,12 +14,7 @@ import dev.tasuki.kubernetes.view.Heads;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
 /** Restarts, rolls back, pauses and resumes a workload. */
-final class RolloutHand implements ObjectHand<Input, Output> {
-  private final KubernetesClients clients;
-
-  RolloutHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
+public record RolloutHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   @Override
   public ActionContract<Input, Output> contract() {

@@ -21,16 +21,9 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Tells how far a rollout is. */
-final class RolloutStatusHand implements ReadingHand<Input, Output> {
+public record RolloutStatusHand(KubernetesClients clients, InstantSource clock)
+    implements ReadingHand<Input, Output> {
   private static final int PODS = 2_000;
-
-  private final KubernetesClients clients;
-  private final InstantSource clock;
-
-  RolloutStatusHand(KubernetesClients clients, InstantSource clock) {
-    this.clients = clients;
-    this.clock = clock;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

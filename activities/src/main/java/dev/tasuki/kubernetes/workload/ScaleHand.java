@@ -23,14 +23,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets the replicas of a workload by its scale. */
-final class ScaleHand implements ObjectHand<Input, Output> {
+public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String PREVIOUS = "previous";
-
-  private final KubernetesClients clients;
-
-  ScaleHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

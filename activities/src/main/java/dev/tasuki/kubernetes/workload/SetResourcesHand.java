@@ -28,16 +28,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets what a container of a workload requests and may use: in its template, or in its pods. */
-final class SetResourcesHand implements ObjectHand<Input, Output> {
+public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String BEFORE = "before";
   private static final int PODS = 500;
   private static final int SHOWN = 15;
-
-  private final KubernetesClients clients;
-
-  SetResourcesHand(KubernetesClients clients) {
-    this.clients = clients;
-  }
 
   @Override
   public ActionContract<Input, Output> contract() {

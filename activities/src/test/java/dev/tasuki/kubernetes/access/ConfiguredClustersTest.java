@@ -14,8 +14,7 @@ import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
-import dev.tasuki.kubernetes.node.NodeHands;
-import dev.tasuki.kubernetes.node.Uploads;
+import dev.tasuki.kubernetes.node.CordonNodeHand;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -58,15 +57,6 @@ class ConfiguredClustersTest {
         (_, _, _) -> {});
   }
 
-  @SuppressWarnings("unchecked") // A contract's hand has its types.
-  private static Hand<CordonNode.Input, CordonNode.Output> cordon(KubernetesClients clusters) {
-    return (Hand<CordonNode.Input, CordonNode.Output>)
-        NodeHands.all(clusters, Uploads.NONE).stream()
-            .filter(hand -> hand.contract().equals(CordonNode.CONTRACT))
-            .findFirst()
-            .orElseThrow();
-  }
-
   private ConfiguredClusters twoIdentities() throws IOException {
     return clusters(
         RecordingApi.cluster(
@@ -79,7 +69,7 @@ class ConfiguredClustersTest {
   void oneIdentityReadsAndAnotherChanges() throws IOException {
     RecordingAttempt attempt = new RecordingAttempt(Calls.of("node", "n1"));
     try (ConfiguredClusters clusters = twoIdentities()) {
-      cordon(clusters).act(new CordonNode.Input("n1"), attempt);
+      new CordonNodeHand(clusters).act(new CordonNode.Input("n1"), attempt);
     }
 
     assertThat(api.requests())
@@ -91,7 +81,7 @@ class ConfiguredClustersTest {
   void aChangeCarriesItsAuditIdAndAReadCarriesNone() throws IOException {
     RecordingAttempt attempt = new RecordingAttempt(Calls.of("node", "n1"));
     try (ConfiguredClusters clusters = twoIdentities()) {
-      Hand<CordonNode.Input, CordonNode.Output> hand = cordon(clusters);
+      Hand<CordonNode.Input, CordonNode.Output> hand = new CordonNodeHand(clusters);
       hand.act(new CordonNode.Input("n1"), attempt);
       hand.act(new CordonNode.Input("n1"), attempt);
     }
@@ -108,7 +98,7 @@ class ConfiguredClustersTest {
   void whoDiagnosesNeverLoadsTheIdentityThatChanges() throws IOException {
     ActionCall call = Calls.diagnosing(Calls.of("node", "n1"));
     try (ConfiguredClusters clusters = twoIdentities()) {
-      cordon(clusters).look(new CordonNode.Input("n1"), new RecordingAttempt(call));
+      new CordonNodeHand(clusters).look(new CordonNode.Input("n1"), new RecordingAttempt(call));
 
       assertThatThrownBy(() -> clusters.changing(call)).hasMessageContaining("only diagnoses");
       assertThat(clusters.opened(NAME, Identity.READ)).isTrue();
@@ -124,7 +114,8 @@ class ConfiguredClustersTest {
         clusters(
             RecordingApi.cluster(
                 NAME, RecordingApi.access(folder, api.url(), "reads"), Optional.empty()))) {
-      assertThatThrownBy(() -> cordon(clusters).act(new CordonNode.Input("n1"), attempt))
+      assertThatThrownBy(
+              () -> new CordonNodeHand(clusters).act(new CordonNode.Input("n1"), attempt))
           .isInstanceOfSatisfying(
               RunbookException.class,
               refused -> {

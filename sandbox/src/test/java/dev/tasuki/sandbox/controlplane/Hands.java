@@ -2,20 +2,17 @@ package dev.tasuki.sandbox.controlplane;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand;
-import dev.tasuki.argocd.ArgoHands;
+import dev.tasuki.activity.HandList;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.certmanager.CertManagerHands;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.Guarded;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
-import dev.tasuki.helm.HelmHands;
-import dev.tasuki.kubernetes.KubernetesHands;
+import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.container.PodWorks;
-import dev.tasuki.mesh.MeshHands;
 import dev.tasuki.record.Target;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,13 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The worker's own hands, on a cluster that a kubeconfig of theirs names. */
 final class Hands implements AutoCloseable {
   private final Path kubeconfig;
   private final ConfiguredClusters clusters;
-  private final List<Hand<?, ?>> all;
+  private final HandList all;
 
   private Hands(Logins logins, PodWorks works, List<Guarded> mayChange) {
     this.kubeconfig = written(logins);
@@ -48,15 +44,7 @@ final class Hands implements AutoCloseable {
             Optional.empty(),
             mayChange);
     this.clusters = new ConfiguredClusters(new TreeMap<>(Map.of(cluster.name(), cluster)));
-    this.all =
-        Stream.of(
-                KubernetesHands.all(clusters, works, Hands::signed),
-                ArgoHands.all(clusters),
-                CertManagerHands.all(clusters),
-                HelmHands.all(clusters, works),
-                MeshHands.all(clusters, works))
-            .<Hand<?, ?>>flatMap(List::stream)
-            .toList();
+    this.all = ShippedHands.on(clusters, works, Hands::signed);
   }
 
   private static Path written(Logins logins) {
@@ -115,7 +103,7 @@ final class Hands implements AutoCloseable {
 
   <I extends Record, O> Hand.Outcome<O> act(
       ActionContract<I, O> contract, I input, Attempt attempt) {
-    return hand(contract).act(input, attempt);
+    return all.of(contract).act(input, attempt);
   }
 
   <I extends Record, O> Look look(ActionContract<I, O> contract, I input) {
@@ -123,16 +111,7 @@ final class Hands implements AutoCloseable {
   }
 
   <I extends Record, O> Look look(ActionContract<I, O> contract, I input, Attempt attempt) {
-    return hand(contract).look(input, attempt);
-  }
-
-  @SuppressWarnings("unchecked") // A contract's hand has its types.
-  private <I extends Record, O> Hand<I, O> hand(ActionContract<I, O> contract) {
-    return (Hand<I, O>)
-        all.stream()
-            .filter(hand -> hand.contract().name().equals(contract.name()))
-            .findFirst()
-            .orElseThrow();
+    return all.of(contract).look(input, attempt);
   }
 
   @Override

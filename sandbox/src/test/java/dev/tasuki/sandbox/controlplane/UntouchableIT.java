@@ -3,7 +3,6 @@ package dev.tasuki.sandbox.controlplane;
 import static dev.tasuki.sandbox.controlplane.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.ContractOnly;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -30,6 +29,7 @@ import dev.tasuki.catalogue.kubernetes.TaintNode;
 import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode;
 import dev.tasuki.configuration.Guarded;
+import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.problem.RunbookError;
 import java.time.Duration;
 import java.util.List;
@@ -288,7 +288,7 @@ class UntouchableIT {
                 .map(ActionContract::name)
                 .filter(name -> name.startsWith("kubernetes.") || name.startsWith("argocd."))
                 .filter(name -> !LISTED.contains(name))
-                .filter(name -> !ContractOnly.actions().contains(name))
+                .filter(name -> !ShippedHands.unconnected().contractOnly(name))
                 .toList());
   }
 }
