@@ -61,7 +61,6 @@ public final class FailureMapper {
     }
   }
 
-  /** The failure to throw for what was thrown. */
   public ApplicationFailure map(Exception thrown, Progress progress) {
     FailureDetails known = details(thrown, progress);
     RunbookError error = RunbookError.byId(known.code()).orElse(RunbookError.INTERNAL_ERROR);

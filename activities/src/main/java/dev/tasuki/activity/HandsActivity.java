@@ -232,7 +232,8 @@ public final class HandsActivity implements DynamicActivity {
         pass,
         new LineReports(line -> tell(call, line, context), System::nanoTime),
         info.getStartToCloseTimeout(),
-        info.getHeartbeatTimeout());
+        info.getHeartbeatTimeout(),
+        System::nanoTime);
   }
 
   private static void tell(ActionCall call, String line, ActivityExecutionContext context) {

@@ -7,7 +7,6 @@ interface Heartbeats {
   /** Sends one heartbeat and waits for the answer. */
   Standing beat(SortedMap<String, Object> details);
 
-  /** How an attempt stands. */
   enum Standing {
     CURRENT,
     CANCELLED,

@@ -74,16 +74,6 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       Pass pass,
       LineReports reports,
       Duration startToClose,
-      Duration heartbeat) {
-    this(call, heartbeats, pass, reports, startToClose, heartbeat, System::nanoTime);
-  }
-
-  TemporalAttempt(
-      ActionCall call,
-      Heartbeats heartbeats,
-      Pass pass,
-      LineReports reports,
-      Duration startToClose,
       Duration heartbeat,
       LongSupplier nanos) {
     this.nanos = nanos;

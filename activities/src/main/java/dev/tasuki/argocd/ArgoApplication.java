@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
@@ -39,44 +40,48 @@ record ArgoApplication(GenericKubernetesResource object) {
   }
 
   boolean syncsByItself() {
-    Map<String, Object> all = object.getAdditionalProperties();
-    Optional<Object> enabled = Tree.at(all, "spec", "syncPolicy", "automated", "enabled");
+    Optional<Object> enabled = Tree.at(object, "spec", "syncPolicy", "automated", "enabled");
     return hasAutomatedSync() && !enabled.equals(Optional.of(false));
   }
 
   /** Whether it would sync by itself, were it not switched off. */
   boolean hasAutomatedSync() {
-    return Tree.at(object.getAdditionalProperties(), "spec", "syncPolicy", "automated").isPresent();
+    return Tree.at(object, "spec", "syncPolicy", "automated").isPresent();
   }
 
   /** The mark of the run that paused it; empty if none did. */
   String pausedBy() {
-    Map<String, String> annotations = object.getMetadata().getAnnotations();
-    return annotations == null ? "" : annotations.getOrDefault(PauseAutosync.OWNER_ANNOTATION, "");
+    return Metadata.annotation(object, PauseAutosync.OWNER_ANNOTATION);
   }
 
   /** Who keeps the Application itself as somewhere else says, and would take changes back. */
   Optional<String> owner() {
-    return object.getMetadata().getOwnerReferences() == null
-        ? Optional.empty()
-        : object.getMetadata().getOwnerReferences().stream()
-            .filter(owner -> Boolean.TRUE.equals(owner.getController()))
-            .map(owner -> "%s \"%s\"".formatted(owner.getKind(), owner.getName()))
-            .findFirst();
+    return Metadata.controllerOf(object.getMetadata())
+        .map(owner -> "%s \"%s\"".formatted(owner.getKind(), owner.getName()));
   }
 
   List<SortedMap<String, Object>> sources() {
-    List<SortedMap<String, Object>> several =
-        Tree.maps(object.getAdditionalProperties(), "spec", "sources");
-    if (!several.isEmpty()) {
-      return several;
-    }
-    SortedMap<String, Object> one = Tree.map(object.getAdditionalProperties(), "spec", "source");
-    return one.isEmpty() ? List.of() : List.of(one);
+    return sources(Tree.map(object, "spec"));
+  }
+
+  /** A spec, an operation and an entry of the history each name one source or several. */
+  static List<SortedMap<String, Object>> sources(Map<String, Object> in) {
+    List<SortedMap<String, Object>> several = Tree.maps(in, "sources");
+    return several.isEmpty() ? nonEmpty(Tree.map(in, "source")).stream().toList() : several;
+  }
+
+  /** Likewise one revision or several. */
+  static String revisions(Map<String, Object> in, String separator) {
+    List<String> several = Tree.texts(in, "revisions");
+    return several.isEmpty() ? Tree.text(in, "revision") : String.join(separator, several);
+  }
+
+  List<String> syncOptions() {
+    return Tree.texts(object, "spec", "syncPolicy", "syncOptions");
   }
 
   boolean hasSeveralSources() {
-    return !Tree.maps(object.getAdditionalProperties(), "spec", "sources").isEmpty();
+    return !Tree.maps(object, "spec", "sources").isEmpty();
   }
 
   /** Such as {@code https://git.example.com/shop.git deploy at main}. */
@@ -98,12 +103,12 @@ record ArgoApplication(GenericKubernetesResource object) {
 
   /** The operation that has been asked for and has not ended. */
   Optional<SortedMap<String, Object>> asked() {
-    return nonEmpty(Tree.map(object.getAdditionalProperties(), "operation"));
+    return nonEmpty(Tree.map(object, "operation"));
   }
 
   /** How the latest operation stands that Argo CD took up. */
   SortedMap<String, Object> state() {
-    return Tree.map(object.getAdditionalProperties(), "status", "operationState");
+    return Tree.map(object, "status", "operationState");
   }
 
   String phase() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,9 +96,7 @@ final class ArgoOperations {
               }
               Map<String, Object> patch = new HashMap<>();
               patch.put("operation", null);
-              Map<String, Object> status = new HashMap<>();
-              status.put("operationState", null);
-              patch.put("status", status);
+              patch.put("status", Collections.singletonMap("operationState", null));
               var _ = place.merge(now.object(), patch, "");
               return true;
             });
@@ -126,9 +125,7 @@ final class ArgoOperations {
     patch.put("operation", operation);
     if (!read.state().isEmpty()) {
       // As Argo CD's own API does: how the last one ended is in the history, and is not this one's.
-      Map<String, Object> status = new HashMap<>();
-      status.put("operationState", null);
-      patch.put("status", status);
+      patch.put("status", Collections.singletonMap("operationState", null));
     }
     return new ArgoApplication(place.merge(read.object(), patch, ""));
   }
@@ -175,15 +172,11 @@ final class ArgoOperations {
           "Argo CD ended the operation on %s as %s: %s%s"
               .formatted(shown, now.phase(), message, failed(resources)));
     }
-    List<String> revisions = Tree.texts(state, "syncResult", "revisions");
     return new OperationEnd(
         true,
         now.phase(),
         message.length() <= MESSAGE ? message : message.substring(0, MESSAGE - 1) + "…",
-        Shown.text(
-            revisions.isEmpty()
-                ? Tree.text(state, "syncResult", "revision")
-                : String.join(", ", revisions)),
+        Shown.text(ArgoApplication.revisions(Tree.map(state, "syncResult"), ", ")),
         Shown.some(resources),
         resources.size());
   }

@@ -16,8 +16,6 @@ import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
 public record PauseAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
@@ -77,19 +75,12 @@ public record PauseAutosyncHand(KubernetesClients clients) implements ObjectHand
         Map.of("syncPolicy", Map.of("automated", Map.of("enabled", false))));
   }
 
-  static SortedMap<String, Object> identity(ArgoApplication read) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(PauseAutosync.UID, read.uid());
-    return facts;
+  static Map<String, Object> identity(ArgoApplication read) {
+    return Map.of(PauseAutosync.UID, read.uid());
   }
 
   private static String revision(ArgoApplication read) {
-    List<String> several =
-        Tree.texts(read.object().getAdditionalProperties(), "status", "sync", "revisions");
-    String all =
-        several.isEmpty()
-            ? Tree.text(read.object().getAdditionalProperties(), "status", "sync", "revision")
-            : String.join(",", several);
+    String all = ArgoApplication.revisions(Tree.map(read.object(), "status", "sync"), ",");
     return all.length() <= 128 ? all : all.substring(0, 128);
   }
 }

@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Takes back this run's own pause of an automated sync. */
 public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
@@ -64,8 +62,8 @@ public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHan
   }
 
   /** An Application that is gone has no UID. */
-  private static SortedMap<String, Object> facts(Optional<ArgoApplication> read) {
-    return read.map(PauseAutosyncHand::identity).orElseGet(TreeMap::new);
+  private static Map<String, Object> facts(Optional<ArgoApplication> read) {
+    return read.map(PauseAutosyncHand::identity).orElseGet(Map::of);
   }
 
   /** Why there is nothing of this run to take back; empty if there is. */

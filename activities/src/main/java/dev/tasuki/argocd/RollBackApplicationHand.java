@@ -40,7 +40,9 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     effects.add(
         "Argo CD brings %s back to revision %s of %s"
             .formatted(
-                input.application(), revision(before), ArgoApplication.shown(sources(before))));
+                input.application(),
+                ArgoApplication.revisions(before, ", "),
+                ArgoApplication.shown(ArgoApplication.sources(before))));
     if (input.prune()) {
       effects.add("deletes what that revision does not have; only Argo CD sees then what that is");
     }
@@ -66,8 +68,7 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     if (asked.isPresent()) {
       return asked.get();
     }
-    List<SortedMap<String, Object>> history =
-        Tree.maps(application.object().getAdditionalProperties(), "status", "history");
+    List<SortedMap<String, Object>> history = Tree.maps(application.object(), "status", "history");
     SortedMap<String, Object> found =
         history.stream()
             .filter(entry -> Tree.text(entry, "id").equals(String.valueOf(input.id())))
@@ -82,7 +83,7 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
                                 input.application(),
                                 input.id(),
                                 history.stream().map(entry -> Tree.text(entry, "id")).toList())));
-    if (sources(found).isEmpty()) {
+    if (ArgoApplication.sources(found).isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           "the history of Application \"%s/%s\" does not say from where id %d came"
@@ -91,26 +92,12 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     return found;
   }
 
-  private static List<SortedMap<String, Object>> sources(Map<String, Object> before) {
-    List<SortedMap<String, Object>> several = Tree.maps(before, "sources");
-    if (!several.isEmpty()) {
-      return several;
-    }
-    SortedMap<String, Object> one = Tree.map(before, "source");
-    return one.isEmpty() ? List.of() : List.of(one);
-  }
-
-  private static String revision(Map<String, Object> before) {
-    List<String> several = Tree.texts(before, "revisions");
-    return several.isEmpty() ? Tree.text(before, "revision") : String.join(", ", several);
-  }
-
   private static SortedMap<String, Object> facts(
       ArgoApplication application, Map<String, Object> before) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(SyncApplication.UID, application.uid());
-    facts.put(RollBackApplication.REVISION, revision(before));
-    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(sources(before)));
+    facts.put(RollBackApplication.REVISION, ArgoApplication.revisions(before, ", "));
+    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(ArgoApplication.sources(before)));
     return facts;
   }
 
@@ -127,9 +114,7 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     sync.put("prune", input.prune());
     // As Argo CD's own rollback: without hooks.
     sync.put("syncStrategy", Map.of("apply", Map.of()));
-    List<String> options =
-        Tree.texts(
-            application.object().getAdditionalProperties(), "spec", "syncPolicy", "syncOptions");
+    List<String> options = application.syncOptions();
     if (!options.isEmpty()) {
       sync.put("syncOptions", options);
     }

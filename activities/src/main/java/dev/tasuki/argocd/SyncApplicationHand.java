@@ -68,7 +68,7 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
     SortedMap<String, Object> operation =
         ArgoApplication.operation(attempt.call(), sync(input, application));
     // As Argo CD's own API does for a sync, and not for a rollback.
-    Tree.at(application.object().getAdditionalProperties(), "spec", "syncPolicy", "retry")
+    Tree.at(application.object(), "spec", "syncPolicy", "retry")
         .ifPresent(retry -> operation.put("retry", retry));
     return operation;
   }
@@ -92,7 +92,7 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
     if (!input.prune()) {
       return List.of();
     }
-    return Tree.maps(application.object().getAdditionalProperties(), "status", "resources").stream()
+    return Tree.maps(application.object(), "status", "resources").stream()
         .filter(resource -> Tree.yes(resource, "requiresPruning"))
         .map(
             resource ->
@@ -112,11 +112,7 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
     sync.put("dryRun", input.dryRun());
     // Hooks run as they would by a button; "apply" alone would leave them out.
     sync.put("syncStrategy", Map.of("hook", Map.of("force", input.force())));
-    List<String> options =
-        input.options().isEmpty()
-            ? Tree.texts(
-                application.object().getAdditionalProperties(), "spec", "syncPolicy", "syncOptions")
-            : input.options();
+    List<String> options = input.options().isEmpty() ? application.syncOptions() : input.options();
     if (!options.isEmpty()) {
       sync.put("syncOptions", options);
     }

@@ -14,8 +14,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Asks Argo CD to break off an operation. */
 public record TerminateOperationHand(KubernetesClients clients)
@@ -65,10 +63,7 @@ public record TerminateOperationHand(KubernetesClients clients)
         });
   }
 
-  private static SortedMap<String, Object> facts(ArgoApplication read) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(SyncApplication.UID, read.uid());
-    facts.put(TerminateOperation.OPERATION, read.operation());
-    return facts;
+  private static Map<String, Object> facts(ArgoApplication read) {
+    return Map.of(SyncApplication.UID, read.uid(), TerminateOperation.OPERATION, read.operation());
   }
 }

@@ -12,6 +12,7 @@ import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
 
 /** Reads the exceptions of the AWS SDK, by error code and not by class. */
 public final class AwsFailures implements FailureReader {
@@ -90,5 +91,12 @@ public final class AwsFailures implements FailureReader {
                 "the worker has no AWS credentials for this account",
                 Optional.empty()))
         : Optional.empty();
+  }
+
+  /** The code for credentials that could not be had: the request that needed them was not sent. */
+  static RunbookError ofCredentials(SdkException e) {
+    return new AwsFailures().read(e).orElse(null) instanceof TargetFailure.Refused refused
+        ? refused.code()
+        : RunbookError.TARGET_UNSENT;
   }
 }

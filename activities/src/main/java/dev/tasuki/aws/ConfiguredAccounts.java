@@ -45,11 +45,6 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
 
   private record Place(String account, String region) {}
 
-  /**
-   * The accounts of a configuration.
-   *
-   * @param secrets gives the value of a reference
-   */
   public ConfiguredAccounts(
       SortedMap<String, Account> accounts, Function<SecretReference, String> secrets) {
     this.accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
@@ -78,7 +73,6 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
                 .build());
   }
 
-  /** The account of this name. */
   Optional<Account> find(String account) {
     return Optional.ofNullable(accounts.get(account));
   }

@@ -1,10 +1,8 @@
 package dev.tasuki.aws;
 
-import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.kubernetes.access.EksTokens;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +51,6 @@ public final class PresignedTokens implements EksTokens, AutoCloseable {
   private final Clock clock;
   private final Map<Who, AwsCredentialsProvider> identities = new ConcurrentHashMap<>();
 
-  /** Tokens of the identities of these accounts. */
   public PresignedTokens(ConfiguredAccounts accounts, Clock clock) {
     this.accounts = accounts;
     this.clock = clock;
@@ -91,12 +88,8 @@ public final class PresignedTokens implements EksTokens, AutoCloseable {
     try {
       return provider.resolveCredentials();
     } catch (SdkException e) {
-      RunbookError error =
-          new AwsFailures().read(e).orElse(null) instanceof TargetFailure.Refused refused
-              ? refused.code()
-              : RunbookError.TARGET_UNSENT;
       throw new RunbookException(
-          error,
+          AwsFailures.ofCredentials(e),
           "nothing was sent to the EKS cluster \"%s\": no credentials of %s%s: %s"
               .formatted(
                   login.cluster(),

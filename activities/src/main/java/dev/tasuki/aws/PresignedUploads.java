@@ -1,9 +1,7 @@
 package dev.tasuki.aws;
 
-import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.kubernetes.node.Uploads;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import java.net.URI;
@@ -25,7 +23,6 @@ public final class PresignedUploads implements Uploads {
   private final ConfiguredAccounts accounts;
   private final Clock clock;
 
-  /** As these accounts. */
   public PresignedUploads(ConfiguredAccounts accounts, Clock clock) {
     this.accounts = accounts;
     this.clock = clock;
@@ -77,12 +74,8 @@ public final class PresignedUploads implements Uploads {
     try {
       return accounts.identity(Optional.of(account)).resolveCredentials();
     } catch (SdkException e) {
-      RunbookError error =
-          new AwsFailures().read(e).orElse(null) instanceof TargetFailure.Refused refused
-              ? refused.code()
-              : RunbookError.TARGET_UNSENT;
       throw new RunbookException(
-          error,
+          AwsFailures.ofCredentials(e),
           "nothing was asked of the cluster: no credentials of the account \"%s\" to sign the upload: %s"
               .formatted(account.name(), e.getMessage()),
           e);

@@ -53,7 +53,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
           List.of(
               "instance %s of group %s is being terminated already"
                   .formatted(member.instanceId(), member.group())),
-          output(false, member.instanceId(), member.group(), ""),
+          new Output(false, member.instanceId(), member.group(), ""),
           false);
     }
     return Prepared.change(
@@ -88,7 +88,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
             .activity();
     String activityId =
         activity == null || activity.activityId() == null ? "" : activity.activityId();
-    return output(true, member.instanceId(), member.group(), activityId);
+    return new Output(true, member.instanceId(), member.group(), activityId);
   }
 
   private static SortedMap<String, Object> facts(Node node, Member member) {
@@ -136,12 +136,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
 
   private static ProbeAnswer happened(String instanceId, String group) {
     return new ProbeAnswer.Happened(
-        new ActionAnswer(Json.tree(output(true, instanceId, group, "")), true));
-  }
-
-  private static Output output(
-      boolean changed, String instanceId, String group, String activityId) {
-    return new Output(changed, instanceId, group, activityId);
+        new ActionAnswer(Json.tree(new Output(true, instanceId, group, "")), true));
   }
 
   private static Optional<String> remembered(ActionCall call, String key) {

@@ -9,7 +9,6 @@ import java.net.InetAddress;
  *     {@code OTHER} what it is and its text or hex
  */
 public record AlternativeName(Kind kind, String value) {
-  /** What sort of name it is. */
   public enum Kind {
     DNS("DNS"),
     IP("IP"),

@@ -179,7 +179,7 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
   }
 
   private static String issues(GenericKubernetesResource read) {
-    SortedMap<String, Object> spec = Tree.map(read.getAdditionalProperties(), "spec");
+    SortedMap<String, Object> spec = Tree.map(read, "spec");
     List<String> names = new ArrayList<>();
     if (!Tree.text(spec, "commonName").isEmpty()) {
       names.add(Tree.text(spec, "commonName"));
@@ -195,11 +195,11 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
   }
 
   private static String secret(GenericKubernetesResource read) {
-    return Tree.text(read.getAdditionalProperties(), "spec", "secretName");
+    return Tree.text(read, "spec", "secretName");
   }
 
   private static SortedMap<String, Object> status(GenericKubernetesResource read) {
-    return Tree.map(read.getAdditionalProperties(), "status");
+    return Tree.map(read, "status");
   }
 
   private static long revision(GenericKubernetesResource read) {

@@ -33,7 +33,6 @@ public record ApiHealthHand(KubernetesClients clients, LongSupplier nanos)
   private static final Pattern FAILED = Pattern.compile("(?m)^\\[-]([^\\s]{1,200})");
   private static final Pattern MINOR = Pattern.compile("v[0-9]{1,4}\\.([0-9]{1,6}).*");
 
-  /** What came back, and how long it took. */
   private record Answer(int code, String body, long millis) {}
 
   @Override

@@ -163,11 +163,11 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
   }
 
   private static List<SortedMap<String, Object>> conditions(GenericKubernetesResource read) {
-    return Tree.maps(read.getAdditionalProperties(), "status", "conditions");
+    return Tree.maps(read, "status", "conditions");
   }
 
   private static SortedMap<String, Object> spec(GenericKubernetesResource read) {
-    return Tree.map(read.getAdditionalProperties(), "spec");
+    return Tree.map(read, "spec");
   }
 
   private static SortedMap<String, Object> facts(GenericKubernetesResource read) {

@@ -105,8 +105,7 @@ public record TopHand(KubernetesClients clients) implements ReadingHand<Input, O
   }
 
   private static Use ofPod(GenericKubernetesResource measured) {
-    List<SortedMap<String, Object>> containers =
-        Tree.maps(measured.getAdditionalProperties(), "containers");
+    List<SortedMap<String, Object>> containers = Tree.maps(measured, "containers");
     return new Use(
         measured.getMetadata().getName(),
         measured.getMetadata().getNamespace(),

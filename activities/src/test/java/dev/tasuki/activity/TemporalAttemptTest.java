@@ -1,11 +1,10 @@
 package dev.tasuki.activity;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activity.Heartbeats.Standing;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
@@ -37,11 +36,8 @@ class TemporalAttemptTest {
   private final RecordingHeartbeats temporal = new RecordingHeartbeats();
 
   private TemporalAttempt attempt(Duration heartbeat) {
-    return new TemporalAttempt(Calls.of(new TreeMap<>()), temporal, FREE, QUIET, LONG, heartbeat);
-  }
-
-  private static RunbookError errorOf(Throwable thrown) {
-    return ((RunbookException) thrown).error();
+    return new TemporalAttempt(
+        Calls.of(new TreeMap<>()), temporal, FREE, QUIET, LONG, heartbeat, System::nanoTime);
   }
 
   @Test
@@ -60,8 +56,7 @@ class TemporalAttemptTest {
   void anAttemptThatTemporalGaveUpDoesNotPass() {
     temporal.standing = Standing.GONE;
     try (TemporalAttempt attempt = attempt(Duration.ZERO)) {
-      assertThatThrownBy(attempt::fence)
-          .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.FENCED));
+      assertRefused(RunbookError.FENCED, attempt::fence);
       assertThat(attempt.sent()).isFalse();
     }
   }
@@ -70,9 +65,7 @@ class TemporalAttemptTest {
   void anUnreachableTemporalLetsNothingPassButTheAttemptMayAskAgain() {
     temporal.standing = Standing.UNREACHABLE;
     try (TemporalAttempt attempt = attempt(Duration.ZERO)) {
-      assertThatThrownBy(attempt::fence)
-          .satisfies(
-              thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.TEMPORAL_UNREACHABLE));
+      assertRefused(RunbookError.TEMPORAL_UNREACHABLE, attempt::fence);
       temporal.standing = Standing.CURRENT;
       attempt.fence();
       assertThat(attempt.sent()).isTrue();
@@ -105,9 +98,7 @@ class TemporalAttemptTest {
   @Test
   void whereTemporalIsAlwaysSlowNothingIsSent() {
     try (TemporalAttempt attempt = slow(100)) {
-      assertThatThrownBy(attempt::fence)
-          .satisfies(
-              thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.TEMPORAL_UNREACHABLE));
+      assertRefused(RunbookError.TEMPORAL_UNREACHABLE, attempt::fence);
       assertThat(attempt.sent()).isFalse();
     }
   }
@@ -116,9 +107,14 @@ class TemporalAttemptTest {
   void anAttemptPastItsTimeDoesNotEvenAsk() {
     try (TemporalAttempt attempt =
         new TemporalAttempt(
-            Calls.of(new TreeMap<>()), temporal, FREE, QUIET, Duration.ZERO, Duration.ZERO)) {
-      assertThatThrownBy(attempt::fence)
-          .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.FENCED));
+            Calls.of(new TreeMap<>()),
+            temporal,
+            FREE,
+            QUIET,
+            Duration.ZERO,
+            Duration.ZERO,
+            System::nanoTime)) {
+      assertRefused(RunbookError.FENCED, attempt::fence);
     }
     assertThat(temporal.beats).isEmpty();
   }
@@ -139,8 +135,7 @@ class TemporalAttemptTest {
   void aCancellationEndsAPauseAtOnce() {
     try (TemporalAttempt attempt = attempt(Duration.ofMillis(30))) {
       temporal.standing = Standing.CANCELLED;
-      assertThatThrownBy(() -> attempt.pause(LONG))
-          .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.CANCELLED));
+      assertRefused(RunbookError.CANCELLED, () -> attempt.pause(LONG));
     }
   }
 
@@ -154,7 +149,8 @@ class TemporalAttemptTest {
             FREE,
             QUIET,
             LONG,
-            Duration.ZERO)) {
+            Duration.ZERO,
+            System::nanoTime)) {
       attempt.fence();
     }
     assertThat(temporal.beats.peek()).containsEntry("instanceId", "i-1");

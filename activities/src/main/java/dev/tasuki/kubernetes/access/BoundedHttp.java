@@ -37,7 +37,6 @@ final class BoundedHttp extends JdkHttpClientFactory {
     return new BoundedBuilder(super.createNewHttpClientBuilder(), this);
   }
 
-  /** The request with its time. */
   HttpRequest timed(HttpRequest request) {
     return RequestTimes.answer(request.method(), request.uri())
         .map(time -> HttpRequest.newBuilder(request, (_, _) -> true).timeout(time).build())

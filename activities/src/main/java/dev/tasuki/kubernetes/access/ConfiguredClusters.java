@@ -32,11 +32,6 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   private final SortedMap<String, Cluster> clusters;
   private final Map<Place, Door> doors;
 
-  /**
-   * Clusters of a configuration.
-   *
-   * @param eks makes the tokens of those on EKS
-   */
   public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks) {
     this(clusters, eks, Escalation::warn);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.container;
 
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.read.LogReads;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -87,7 +89,6 @@ final class Containers {
                 status -> status.getState() != null && status.getState().getRunning() != null);
   }
 
-  /** How the container ended, if it did. */
   static Optional<ContainerStateTerminated> ended(Pod pod, String container) {
     return statuses(pod).stream()
         .filter(status -> container.equals(status.getName()))
@@ -157,10 +158,26 @@ final class Containers {
     }
   }
 
-  /** A line for people. */
   static String arguments(List<String> args) {
     return args.isEmpty()
         ? "without arguments"
         : Heads.text("with the arguments " + args, Heads.TEXT);
+  }
+
+  /**
+   * The name of what a step makes. Of a look after a reset the token is only the beginning of all
+   * tokens.
+   */
+  static String nameFor(ActionCall call) {
+    return call.token().endsWith("-") ? call.token() + "0" : call.token();
+  }
+
+  /** The pod of a Job, without its containers. */
+  static PodSpecBuilder podOfJob(boolean token) {
+    return new PodSpecBuilder()
+        .withRestartPolicy("Never")
+        .withAutomountServiceAccountToken(token)
+        .withEnableServiceLinks(false)
+        .withSecurityContext(restrictedPod());
   }
 }

@@ -83,10 +83,8 @@ public record DebugHand(KubernetesClients clients, PodWorks works)
 
   private static EphemeralContainer wanted(
       Input input, PodWork.Image image, RunningContainer target, Attempt attempt) {
-    String token = attempt.call().token();
     return new EphemeralContainerBuilder()
-        // Of a look after a reset it is the beginning of all tokens.
-        .withName(token.endsWith("-") ? token + "0" : token)
+        .withName(Containers.nameFor(attempt.call()))
         .withImage(image.reference())
         .withArgs(input.args())
         .withTargetContainerName(target.container())

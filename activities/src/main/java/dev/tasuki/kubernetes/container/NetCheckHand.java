@@ -14,13 +14,11 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.Heads;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Sees from within a namespace what can be reached. */
 public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSource clock)
@@ -66,11 +64,8 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
         ended.job().getMetadata().getName());
   }
 
-  private static SortedMap<String, Object> facts(Input input, PodWork.Image image) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(NetCheck.IMAGE, image.reference());
-    facts.put(NetCheck.TARGETS, input.targets());
-    return facts;
+  private static Map<String, Object> facts(Input input, PodWork.Image image) {
+    return Map.of(NetCheck.IMAGE, image.reference(), NetCheck.TARGETS, input.targets());
   }
 
   private static String container(int number) {
@@ -97,13 +92,7 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
         clock,
         input.namespace(),
         input.within(),
-        new PodSpecBuilder()
-            .withRestartPolicy("Never")
-            .withAutomountServiceAccountToken(false)
-            .withEnableServiceLinks(false)
-            .withSecurityContext(Containers.restrictedPod())
-            .withContainers(containers)
-            .build());
+        Containers.podOfJob(/* token= */ false).withContainers(containers).build());
   }
 
   private Reached reached(

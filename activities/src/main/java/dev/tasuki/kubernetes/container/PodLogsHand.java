@@ -34,7 +34,6 @@ public record PodLogsHand(KubernetesClients clients, PodWorks works)
     return PodLogs.CONTRACT;
   }
 
-  /** One log to read. */
   private record Log(Pod pod, String container) {}
 
   @Override

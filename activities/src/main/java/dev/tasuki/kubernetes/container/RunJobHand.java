@@ -105,11 +105,7 @@ public record RunJobHand(KubernetesClients clients, PodWorks works, InstantSourc
   private static PodSpec pod(Input input, PodWork.Image image) {
     boolean token = !input.serviceAccount().isEmpty();
     PodSpecBuilder pod =
-        new PodSpecBuilder()
-            .withRestartPolicy("Never")
-            .withAutomountServiceAccountToken(token)
-            .withEnableServiceLinks(false)
-            .withSecurityContext(Containers.restrictedPod())
+        Containers.podOfJob(token)
             .addNewContainer()
             .withName(MAIN)
             .withImage(image.reference())

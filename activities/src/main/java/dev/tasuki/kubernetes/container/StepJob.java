@@ -72,8 +72,7 @@ final class StepJob {
     Job bare =
         new JobBuilder()
             .withNewMetadata()
-            // Of a look after a reset it is the beginning of all tokens.
-            .withName(token.endsWith("-") ? token + "0" : token)
+            .withName(Containers.nameFor(attempt.call()))
             .withNamespace(namespace)
             .withLabels(labels)
             .endMetadata()
@@ -100,16 +99,11 @@ final class StepJob {
             .build();
   }
 
-  /** As people name it. */
   String shown() {
     return "Job \"%s/%s\"".formatted(job.getMetadata().getNamespace(), job.getMetadata().getName());
   }
 
-  /**
-   * Prepares to make it, unless a lost attempt has, and to wait for its end.
-   *
-   * @param action that asks
-   */
+  /** Prepares to make it, unless a lost attempt has, and to wait for its end. */
   <O> Prepared<O> prepare(
       String action, Map<String, Object> facts, List<String> effects, Function<Ended, O> output) {
     ObjectPlace place = new ObjectPlace("batch/v1", "Job", job.getMetadata().getNamespace(), "");

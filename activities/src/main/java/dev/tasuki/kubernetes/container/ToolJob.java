@@ -21,11 +21,6 @@ public final class ToolJob {
 
   private final RunJobHand jobs;
 
-  /**
-   * Jobs in these clusters.
-   *
-   * @param works what may be run
-   */
   public ToolJob(KubernetesClients clients, PodWorks works) {
     this.jobs = new RunJobHand(clients, works, InstantSource.system());
   }

@@ -19,7 +19,6 @@ final class Budgets {
     this.client = client;
   }
 
-  /** All of them. */
   List<PodDisruptionBudget> now() {
     return Listing.all(client.policy().v1().podDisruptionBudget().inAnyNamespace(), "", "", MOST);
   }

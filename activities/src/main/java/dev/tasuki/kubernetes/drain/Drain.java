@@ -64,12 +64,6 @@ final class Drain {
     this.ledger = new DrainLedger(attempt);
   }
 
-  /**
-   * Drains.
-   *
-   * @param sorted what is to become of the pods
-   * @param pods everything on the node, as it was sorted
-   */
   Output run(PodFilters.Sorted sorted, List<Pod> pods) {
     skipped.addAll(sorted.leave());
     ledger.begin(pods, sorted.evict().size());

@@ -47,7 +47,6 @@ final class PodFilters {
       List<String> lostForGood,
       List<String> localDataLost) {}
 
-  /** What becomes of one pod. */
   private sealed interface Verdict {
     record Evict(boolean lostForGood, boolean localDataLost) implements Verdict {}
 

@@ -145,7 +145,7 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
   }
 
   private static SortedMap<String, Object> capture(GenericKubernetesResource found) {
-    return Tree.maps(found.getAdditionalProperties(), "status", "captureStatuses").stream()
+    return Tree.maps(found, "status", "captureStatuses").stream()
         .filter(capture -> Tree.text(capture, "type").equals("Log"))
         .findFirst()
         .orElseGet(TreeMap::new);

@@ -8,6 +8,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.Untouchable;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -44,7 +45,6 @@ public final class Nodes {
   /**
    * The node of that name in the call's cluster, to be changed or to be shown before a change.
    *
-   * @param action that asks
    * @throws RunbookException {@code TARGET_UNTOUCHABLE} where it is guarded
    */
   Optional<Node> findToChange(ActionCall call, String action, String name) {
@@ -56,7 +56,6 @@ public final class Nodes {
   /**
    * The node of that name in the call's cluster, to be changed or to be shown before a change.
    *
-   * @param action that asks
    * @throws RunbookException {@code TARGET_NOT_FOUND}, and {@code TARGET_UNTOUCHABLE} where it is
    *     guarded
    */
@@ -65,7 +64,7 @@ public final class Nodes {
   }
 
   /** The approval fact of every action on a node. */
-  public static SortedMap<String, Object> identity(Node node) {
+  public static SortedMap<String, Object> identity(HasMetadata node) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(CordonNode.NODE_UID, node.getMetadata().getUid());
     return facts;

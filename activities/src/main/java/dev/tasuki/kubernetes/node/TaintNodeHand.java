@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.node;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.TaintNode;
 import dev.tasuki.catalogue.kubernetes.TaintNode.Input;
@@ -14,15 +13,13 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.kubernetes.view.NodeFields;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Puts a taint on a node, once, and marks it as this run's. */
 public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
@@ -46,7 +43,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
       String owner = taints.owner(taint);
       boolean ours = owner.equals(mark);
       return Prepared.nothing(
-          facts(read),
+          Nodes.identity(read),
           List.of("changes nothing: the taint is there already, " + whose(owner)),
           output(ours, ours ? "" : whose(owner), read, read),
           ours);
@@ -54,7 +51,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
     refuseReady(input, read);
     Map<String, Object> patch = taints.with(taint, mark);
     return Prepared.change(
-            facts(read),
+            Nodes.identity(read),
             List.of(effect(input, taint)),
             () -> output(true, "", read, node.merge(read, patch, "")))
         .rehearsedBy(() -> node.rehearseMerge(read, patch, ""));
@@ -76,7 +73,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
             OUT_OF_SERVICE.equals(taint.key()) ? ", and their volumes are detached by force" : "");
   }
 
-  private static String whose(String owner) {
+  static String whose(String owner) {
     return owner.isEmpty() ? "it was not a run that put it there" : "it was put there by " + owner;
   }
 
@@ -101,24 +98,13 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
   }
 
   private static void refuseReady(Input input, GenericKubernetesResource node) {
-    if (input.key().equals(OUT_OF_SERVICE)
-        && Tree.list(node.getAdditionalProperties(), "status", "conditions").stream()
-            .anyMatch(
-                one ->
-                    Tree.text(one, "type").equals("Ready")
-                        && Tree.text(one, "status").equals("True"))) {
+    if (input.key().equals(OUT_OF_SERVICE) && NodeFields.ready(node)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           ("node \"%s\" is Ready, so its machine runs: two could write to one volume; stop the"
                   + " machine before")
               .formatted(input.node()));
     }
-  }
-
-  private static SortedMap<String, Object> facts(GenericKubernetesResource read) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(CordonNode.NODE_UID, read.getMetadata().getUid());
-    return facts;
   }
 
   private static Taints.Taint taint(Input input) {

@@ -20,7 +20,7 @@ final class Taints {
   private final SortedMap<String, String> owners = new TreeMap<>();
 
   Taints(GenericKubernetesResource node) {
-    this.all = Tree.list(node.getAdditionalProperties(), "spec", "taints");
+    this.all = Tree.list(node, "spec", "taints");
     String noted = Metadata.annotation(node, TaintNode.OWNERS_ANNOTATION);
     if (!noted.isEmpty()) {
       try {
@@ -33,7 +33,6 @@ final class Taints {
     }
   }
 
-  /** One taint. */
   record Taint(String key, String value, String effect) {
     /** As kubectl writes it. */
     String shown() {

@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.node;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.UntaintNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode.Input;
@@ -77,17 +76,12 @@ public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<I
       return "the node has no such taint";
     }
     String owner = taints.owner(taint(input));
-    if (owner.equals(RunMark.of(attempt.call().run()))) {
-      return "";
-    }
-    return owner.isEmpty() ? "it was not a run that put it there" : "it was put there by " + owner;
+    return owner.equals(RunMark.of(attempt.call().run())) ? "" : TaintNodeHand.whose(owner);
   }
 
   /** A node that is gone has no UID. */
   private static SortedMap<String, Object> facts(Optional<GenericKubernetesResource> node) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    node.ifPresent(read -> facts.put(CordonNode.NODE_UID, read.getMetadata().getUid()));
-    return facts;
+    return node.map(Nodes::identity).orElseGet(TreeMap::new);
   }
 
   private static Taints.Taint taint(Input input) {

@@ -9,7 +9,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -46,10 +46,7 @@ public record ObjectPlace(String apiVersion, String kind, String namespace, Stri
    * @param given the API version as the runbook gives it
    */
   ContractFacts facts(ActionContract<?, ?> contract, String given) {
-    SortedMap<String, Object> constants = new TreeMap<>();
-    constants.put("kind", kind);
-    constants.put("apiVersion", given);
-    return contract.facts(constants);
+    return contract.facts(new TreeMap<>(Map.of("kind", kind, "apiVersion", given)));
   }
 
   /**
@@ -75,7 +72,6 @@ public record ObjectPlace(String apiVersion, String kind, String namespace, Stri
     return found;
   }
 
-  /** Its own path. */
   String path(KubernetesClient client) {
     return Paths.collection(definition(client), namespace) + "/" + name;
   }

@@ -97,7 +97,6 @@ public final class OneObject {
   /**
    * It, to be changed or to be shown before a change.
    *
-   * @param action that asks
    * @throws RunbookException {@code TARGET_UNTOUCHABLE} where it is guarded
    */
   public Optional<GenericKubernetesResource> findToChange(String action) {
@@ -111,7 +110,6 @@ public final class OneObject {
   /**
    * It, to be changed or to be shown before a change.
    *
-   * @param action that asks
    * @throws RunbookException {@code TARGET_NOT_FOUND}, and {@code TARGET_UNTOUCHABLE} where it is
    *     guarded
    */

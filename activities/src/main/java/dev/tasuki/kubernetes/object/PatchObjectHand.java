@@ -14,19 +14,14 @@ import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Changes fields of an object. */
 public record PatchObjectHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
 
   /** What would be done: the object as it is, and the fields of it that change. */
   private record Plan(OneObject object, GenericKubernetesResource found, List<String> fields) {
-    SortedMap<String, Object> facts() {
-      SortedMap<String, Object> facts = new TreeMap<>();
-      facts.put(PatchObject.UID, found.getMetadata().getUid());
-      facts.put(PatchObject.FIELDS, fields);
-      return facts;
+    Map<String, Object> facts() {
+      return Map.of(PatchObject.UID, found.getMetadata().getUid(), PatchObject.FIELDS, fields);
     }
   }
 

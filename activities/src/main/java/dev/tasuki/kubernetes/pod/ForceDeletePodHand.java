@@ -13,6 +13,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
+import dev.tasuki.kubernetes.view.NodeFields;
 import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
@@ -89,21 +90,13 @@ public record ForceDeletePodHand(KubernetesClients clients)
 
   private static void refuseWhereItMayRun(
       Input input, String node, Optional<GenericKubernetesResource> machine) {
-    if (machine.filter(ForceDeletePodHand::ready).isPresent()) {
+    if (machine.filter(NodeFields::ready).isPresent()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           ("pod \"%s/%s\" is not forgotten: its node \"%s\" says that it is ready, so that the pod may"
                   + " run; delete it with kubernetes.delete, or stop the machine before")
               .formatted(input.namespace(), input.pod(), node));
     }
-  }
-
-  private static boolean ready(GenericKubernetesResource node) {
-    return Tree.maps(node.getAdditionalProperties(), "status", "conditions").stream()
-        .anyMatch(
-            condition ->
-                Tree.text(condition, "type").equals("Ready")
-                    && Tree.text(condition, "status").equals("True"));
   }
 
   private static SortedMap<String, Object> approvalFacts(
@@ -126,7 +119,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
 
   /** Empty for a pod that is bound to none. */
   private static String node(GenericKubernetesResource pod) {
-    return Tree.text(pod.getAdditionalProperties(), "spec", "nodeName");
+    return Tree.text(pod, "spec", "nodeName");
   }
 
   private Optional<GenericKubernetesResource> machine(String node, Attempt attempt) {

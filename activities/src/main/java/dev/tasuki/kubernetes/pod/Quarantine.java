@@ -95,7 +95,6 @@ final class Quarantine {
   /**
    * Those that are there, by name, to be changed.
    *
-   * @param action that asks
    * @throws RunbookException {@code TARGET_UNTOUCHABLE} where one is guarded
    */
   SortedMap<String, GenericKubernetesResource> there(String action) {
@@ -120,7 +119,6 @@ final class Quarantine {
         Map.of(QuarantinePods.PODS, Resumed.atMost(attempt.call(), QuarantinePods.PODS, pods)));
   }
 
-  /** Whether it is in this quarantine. */
   boolean holds(GenericKubernetesResource pod) {
     return label(pod).filter(incident::equals).isPresent();
   }

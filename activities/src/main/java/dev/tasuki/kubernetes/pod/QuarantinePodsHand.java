@@ -148,7 +148,7 @@ public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHan
             name,
             Shown.text(quarantine.labels(pod).toString()),
             owner.isEmpty() ? "" : ", and %s makes another one".formatted(Shown.text(owner)),
-            Tree.yes(pod.getAdditionalProperties(), "spec", "hostNetwork")
+            Tree.yes(pod, "spec", "hostNetwork")
                 ? "; IT IS ON ITS NODE'S NETWORK, WHERE NO POLICY HOLDS: isolate the node"
                 : "");
   }

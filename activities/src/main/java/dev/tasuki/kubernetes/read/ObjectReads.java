@@ -134,7 +134,6 @@ public final class ObjectReads {
     }
   }
 
-  /** One object; absent if there is none. */
   public Optional<ObjectNode> get(ResourceDefinitionContext of, String namespace, String name) {
     try {
       return Optional.of(

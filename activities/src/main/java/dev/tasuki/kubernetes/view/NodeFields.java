@@ -1,6 +1,7 @@
 package dev.tasuki.kubernetes.view;
 
 import dev.tasuki.catalogue.kubernetes.CordonNode;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,5 +31,11 @@ public final class NodeFields {
   /** The mark of the run that cordoned it; empty if no run did. */
   public static String cordonedBy(Node node) {
     return Metadata.annotation(node, CordonNode.OWNER_ANNOTATION);
+  }
+
+  public static boolean ready(GenericKubernetesResource node) {
+    return Tree.maps(node, "status", "conditions").stream()
+        .filter(condition -> Tree.text(condition, "type").equals("Ready"))
+        .anyMatch(condition -> Tree.text(condition, "status").equals("True"));
   }
 }

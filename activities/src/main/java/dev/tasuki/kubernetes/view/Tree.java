@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.view;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -9,13 +10,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON as the client gives it of any kind: what is absent or of another shape is empty. */
+/**
+ * Reads JSON as the client gives it of any kind: what is absent or of another shape is empty. Of a
+ * whole object it reads all but kind, API version and metadata.
+ */
 public final class Tree {
   private Tree() {}
 
-  /** What stands there; absent if nothing does. */
   public static Optional<Object> at(@Nullable Object tree, String... path) {
-    Object now = tree;
+    Object now =
+        tree instanceof GenericKubernetesResource object ? object.getAdditionalProperties() : tree;
     for (String key : path) {
       now = now instanceof Map<?, ?> map ? map.get(key) : null;
     }
@@ -48,7 +52,6 @@ public final class Tree {
     return list(tree, path).stream().filter(Map.class::isInstance).map(item -> map(item)).toList();
   }
 
-  /** The texts of the list there. */
   public static List<String> texts(@Nullable Object tree, String... path) {
     return list(tree, path).stream().map(String::valueOf).toList();
   }

@@ -91,8 +91,7 @@ final class Revisions {
 
   private static Revision ofControllerRevision(GenericKubernetesResource revision) {
     return new Revision(
-        Tree.number(revision.getAdditionalProperties(), "revision"),
-        Templates.asAskedFor(
-            Tree.map(revision.getAdditionalProperties(), "data", "spec", "template")));
+        Tree.number(revision, "revision"),
+        Templates.asAskedFor(Tree.map(revision, "data", "spec", "template")));
   }
 }

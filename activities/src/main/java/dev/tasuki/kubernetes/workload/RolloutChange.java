@@ -174,7 +174,7 @@ record RolloutChange(
   }
 
   private static boolean paused(GenericKubernetesResource read) {
-    return Tree.yes(read.getAdditionalProperties(), "spec", "paused");
+    return Tree.yes(read, "spec", "paused");
   }
 
   private static SortedMap<String, Object> annotation(String key, @Nullable String value) {

@@ -7,7 +7,6 @@ import dev.tasuki.catalogue.kubernetes.Scale;
 import dev.tasuki.catalogue.kubernetes.Scale.Input;
 import dev.tasuki.catalogue.kubernetes.Scale.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.object.Kinds;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
@@ -84,14 +83,10 @@ public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, 
     return facts;
   }
 
-  private static String effect(Input input, long now) {
+  private String effect(Input input, long now) {
     return "%s from %d to %d replicas%s"
         .formatted(
-            ObjectPlace.of(
-                    Kinds.known(Scale.CONTRACT.name(), input.kind()),
-                    input.namespace(),
-                    input.name())
-                .shown(),
+            place(input).shown(),
             now,
             input.replicas(),
             input.replicas() == 0 ? ": nothing of it runs any more" : "");
@@ -128,7 +123,7 @@ public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, 
   }
 
   private static long replicas(GenericKubernetesResource scale) {
-    return Tree.number(scale.getAdditionalProperties(), "spec", "replicas");
+    return Tree.number(scale, "spec", "replicas");
   }
 
   private static Output output(

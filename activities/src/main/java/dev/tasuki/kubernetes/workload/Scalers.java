@@ -41,15 +41,10 @@ final class Scalers {
     return scaledObjects(workload.namespace()).stream()
         .filter(
             one -> {
-              String kind =
-                  Tree.text(one.getAdditionalProperties(), "spec", "scaleTargetRef", "kind");
+              String kind = Tree.text(one, "spec", "scaleTargetRef", "kind");
               // It is a Deployment where it does not say.
               return workload.kind().equals(kind.isEmpty() ? "Deployment" : kind)
-                  && workload
-                      .name()
-                      .equals(
-                          Tree.text(
-                              one.getAdditionalProperties(), "spec", "scaleTargetRef", "name"));
+                  && workload.name().equals(Tree.text(one, "spec", "scaleTargetRef", "name"));
             })
         .findFirst()
         .map(one -> SCALED_OBJECT + "/" + one.getMetadata().getName());

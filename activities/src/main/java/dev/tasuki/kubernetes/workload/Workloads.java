@@ -23,19 +23,16 @@ final class Workloads {
   /** How many pods it wants. */
   static long wanted(GenericKubernetesResource workload) {
     return Kind.DAEMON_SET.word().equals(workload.getKind())
-        ? Tree.number(workload.getAdditionalProperties(), "status", "desiredNumberScheduled")
-        : Tree.at(workload.getAdditionalProperties(), "spec", "replicas")
-            .map(replicas -> Tree.number(replicas))
-            .orElse(1L);
+        ? Tree.number(workload, "status", "desiredNumberScheduled")
+        : Tree.at(workload, "spec", "replicas").map(replicas -> Tree.number(replicas)).orElse(1L);
   }
 
   static SortedMap<String, Object> template(GenericKubernetesResource workload) {
-    return Tree.map(workload.getAdditionalProperties(), "spec", "template");
+    return Tree.map(workload, "spec", "template");
   }
 
-  /** Of its pods. */
   static String selector(GenericKubernetesResource workload) {
-    Object selector = Tree.map(workload.getAdditionalProperties(), "spec", "selector");
+    Object selector = Tree.map(workload, "spec", "selector");
     return Stream.concat(
             Tree.map(selector, "matchLabels").entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue()),
@@ -62,8 +59,8 @@ final class Workloads {
   /** How its pods are replaced when its template changes. */
   static String manner(GenericKubernetesResource workload) {
     String type =
-        Tree.text(workload.getAdditionalProperties(), "spec", "strategy", "type")
-            + Tree.text(workload.getAdditionalProperties(), "spec", "updateStrategy", "type");
+        Tree.text(workload, "spec", "strategy", "type")
+            + Tree.text(workload, "spec", "updateStrategy", "type");
     return switch (type) {
       case "OnDelete" -> "each when somebody deletes it (OnDelete)";
       case "Recreate" -> "all at once (Recreate)";
