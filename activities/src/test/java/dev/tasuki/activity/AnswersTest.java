@@ -1,5 +1,6 @@
 package dev.tasuki.activity;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import dev.tasuki.definition.Expression;
 import dev.tasuki.json.Json;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -79,13 +79,11 @@ final class AnswersTest {
   @Test
   void aReadThatCannotBeSealedFails() {
     ActionCall call = Calls.of("kind", "Node").keeping(keeping("1", Optional.of("B")).keeping());
-    assertThatThrownBy(
-            () ->
-                none.reduced(
-                    new ActionAnswer(new TreeMap<>(), false), facts("kubernetes.list", call), call))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            e -> assertThat(e.error()).isEqualTo(RunbookError.EVIDENCE_LOST));
+    assertRefused(
+        RunbookError.EVIDENCE_LOST,
+        () ->
+            none.reduced(
+                new ActionAnswer(new TreeMap<>(), false), facts("kubernetes.list", call), call));
   }
 
   @Test

@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class AuditIdsTest {
-  private final AuditIds ids = new AuditIds();
-
-  @AfterEach
-  void close() {
-    ids.close();
-  }
+  @AutoClose private final AuditIds ids = new AuditIds();
 
   @Test
   void eachAnnouncementIsOneRequests() {

@@ -4,9 +4,6 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
 import java.time.Instant;
 import java.util.List;
@@ -21,19 +18,6 @@ public final class Calls {
 
   /** The run that was never reset began with this id. */
   public static final String RUN_ID = "run-1";
-
-  private static final Signed<StartRecord> START =
-      Signed.unsigned(
-          new StartRecord(
-              "node-replace/prod-a/n1",
-              "sha256:0",
-              new TreeMap<>(),
-              CLUSTER,
-              new Person("hanako", List.of("@sre-oncall")),
-              Mode.EXECUTE,
-              "",
-              Optional.empty(),
-              Instant.EPOCH));
 
   private Calls() {}
 
@@ -61,24 +45,16 @@ public final class Calls {
 
   /** The attempt after a lost one. */
   public static ActionCall repeated(ActionCall call) {
-    return new ActionCall(
-        call.input(),
-        call.target(),
-        call.run(),
-        call.mode(),
-        call.step(),
-        call.group(),
-        call.attempt() + 1,
-        call.approvedFacts(),
-        call.hint(),
-        call.approval(),
-        call.risk(),
-        call.lineage(),
-        call.cleared());
+    return copy(call, call.attempt() + 1, call.lineage(), call.cleared());
   }
 
   /** Of a run that began with another run id than it has now, or long ago. */
   public static ActionCall from(ActionCall call, Lineage lineage, List<String> cleared) {
+    return copy(call, call.attempt(), lineage, cleared);
+  }
+
+  private static ActionCall copy(
+      ActionCall call, int attempt, Lineage lineage, List<String> cleared) {
     return new ActionCall(
         call.input(),
         call.target(),
@@ -86,7 +62,7 @@ public final class Calls {
         call.mode(),
         call.step(),
         call.group(),
-        call.attempt(),
+        attempt,
         call.approvedFacts(),
         call.hint(),
         call.approval(),
@@ -112,7 +88,7 @@ public final class Calls {
         hint,
         Optional.empty(),
         Optional.empty(),
-        new Lineage(Optional.of(RUN_ID), START.body().at()),
+        new Lineage(Optional.of(RUN_ID), Instant.EPOCH),
         List.of());
   }
 }

@@ -11,7 +11,6 @@ import java.util.SortedMap;
  * @param how in words
  */
 public record ChangedTarget(String action, String how, Then then, Opening opening) {
-  /** What is to come of it. */
   public sealed interface Then {
     /** The approval is void, by these differences, such as {@code nodeUid: was "a", is "b"}. */
     record AskedAgain(List<String> differences) implements Then {}
@@ -40,7 +39,6 @@ public record ChangedTarget(String action, String how, Then then, Opening openin
     void close();
   }
 
-  /** Sets a scene up. */
   @FunctionalInterface
   public interface Opening {
     Scene open() throws IOException;

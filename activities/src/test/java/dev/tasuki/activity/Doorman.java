@@ -67,7 +67,6 @@ public final class Doorman implements AutoCloseable {
     return "http://127.0.0.1:" + door.getLocalPort();
   }
 
-  /** How many changes came in. */
   public int changes() {
     return changes.get();
   }

@@ -1,7 +1,6 @@
 package dev.tasuki.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -16,7 +15,6 @@ import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.temporal.api.common.v1.Payload;
-import io.temporal.client.WorkflowFailedException;
 import io.temporal.payload.codec.PayloadCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,10 +83,7 @@ class HandsActivityTest {
           sending);
 
   private void refused(ActionCall call, RunbookError error) {
-    assertThatThrownBy(() -> temporal.call("kubernetes.cordon", call, ActionAnswer.class))
-        .isInstanceOf(WorkflowFailedException.class)
-        .satisfies(
-            thrown -> assertThat(ThroughTemporal.failureOf(thrown).code()).isEqualTo(error.id()));
+    assertThat(temporal.failureOf("kubernetes.cordon", call).code()).isEqualTo(error.id());
     assertThat(hand.acted).isZero();
   }
 
@@ -115,13 +110,9 @@ class HandsActivityTest {
   void aFailureListsWhatTheTargetsAuditLogHas() {
     hand.failing = true;
 
-    assertThatThrownBy(
-            () -> temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).auditIds())
-                    .hasSize(1)
-                    .isEqualTo(hand.sent));
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).auditIds())
+        .hasSize(1)
+        .isEqualTo(hand.sent);
   }
 
   @Test
@@ -133,14 +124,11 @@ class HandsActivityTest {
   void whatIsNotBelievedReachesNoHand() {
     credentials.refusing = true;
     refused(Calls.of("node", "n1"), RunbookError.RUN_UNPROVEN);
-    assertThatThrownBy(
-            () ->
-                temporal.call(
-                    ActivityNames.lookOf("kubernetes.cordon"), Calls.of("node", "n1"), Look.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).code())
-                    .isEqualTo(RunbookError.RUN_UNPROVEN.id()));
+    assertThat(
+            temporal
+                .failureOf(ActivityNames.lookOf("kubernetes.cordon"), Calls.of("node", "n1"))
+                .code())
+        .isEqualTo(RunbookError.RUN_UNPROVEN.id());
     assertThat(credentials.asked).containsExactly("change by kubernetes.cordon", "run step");
   }
 
@@ -154,36 +142,25 @@ class HandsActivityTest {
 
   @Test
   void anUnknownActionSaysWhatToDo() {
-    assertThatThrownBy(
-            () -> temporal.call("kubernetes.fly", Calls.of("node", "n1"), ActionAnswer.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).message())
-                    .contains("no hand for \"kubernetes.fly\""));
+    assertThat(temporal.failureOf("kubernetes.fly", Calls.of("node", "n1")).message())
+        .contains("no hand for \"kubernetes.fly\"");
   }
 
   @Test
   void anActionThatHasOnlyAContractSaysThatThisVersionHasNoHand() {
     String action = "alert.state";
-    assertThatThrownBy(() -> temporal.call(action, Calls.of("op", "undo"), ActionAnswer.class))
-        .satisfies(
-            thrown -> {
-              FailureDetails failure = ThroughTemporal.failureOf(thrown);
-              assertThat(failure.code()).isEqualTo(RunbookError.ACTION_WITHOUT_HAND.id());
-              assertThat(failure.message())
-                  .startsWith(
-                      "this version of Tasuki has no hand for \"%s\", only its contract; nothing was done"
-                          .formatted(action));
-            });
+    FailureDetails failure = temporal.failureOf(action, Calls.of("op", "undo"));
+    assertThat(failure.code()).isEqualTo(RunbookError.ACTION_WITHOUT_HAND.id());
+    assertThat(failure.message())
+        .startsWith(
+            "this version of Tasuki has no hand for \"%s\", only its contract; nothing was done"
+                .formatted(action));
   }
 
   @Test
   void anActionWhoseSystemIsNotConfiguredSaysSo() {
-    assertThatThrownBy(() -> temporal.call("slack.post", Calls.of("text", "x"), ActionAnswer.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).code())
-                    .isEqualTo(RunbookError.TARGET_UNCONFIGURED.id()));
+    assertThat(temporal.failureOf("slack.post", Calls.of("text", "x")).code())
+        .isEqualTo(RunbookError.TARGET_UNCONFIGURED.id());
   }
 
   @Test
@@ -231,11 +208,8 @@ class HandsActivityTest {
             List.of());
 
     refused(before, RunbookError.RUN_RESET);
-    assertThatThrownBy(() -> temporal.call("kubernetes.cordon", before, ActionAnswer.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).reset().orElseThrow())
-                    .startsWith("reset, now "));
+    assertThat(temporal.failureOf("kubernetes.cordon", before).reset().orElseThrow())
+        .startsWith("reset, now ");
   }
 
   @Test
@@ -258,14 +232,9 @@ class HandsActivityTest {
     hand.failing = true;
     hand.failure = new UncheckedIOException(new IOException("reset"));
 
-    assertThatThrownBy(
-            () -> temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class))
-        .satisfies(
-            thrown -> {
-              FailureDetails told = ThroughTemporal.failureOf(thrown);
-              assertThat(told.code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
-              assertThat(told.noted()).as("for the next attempt").containsEntry("node", "n1");
-            });
+    FailureDetails told = temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1"));
+    assertThat(told.code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    assertThat(told.noted()).as("for the next attempt").containsEntry("node", "n1");
   }
 
   @Test
@@ -273,21 +242,15 @@ class HandsActivityTest {
     hand.failing = true;
     hand.requests = 0;
 
-    assertThatThrownBy(
-            () -> temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class))
-        .satisfies(thrown -> assertThat(ThroughTemporal.failureOf(thrown).noted()).isEmpty());
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).noted()).isEmpty();
   }
 
   @Test
   void aChangeWhoseAnswerCannotBeSentIsAnUnknownOutcome() {
     sending.refusing = true;
 
-    assertThatThrownBy(
-            () -> temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class))
-        .satisfies(
-            thrown ->
-                assertThat(ThroughTemporal.failureOf(thrown).code())
-                    .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id()));
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).code())
+        .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     assertThat(hand.acted).isEqualTo(1);
   }
 }

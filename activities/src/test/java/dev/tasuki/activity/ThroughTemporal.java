@@ -1,7 +1,9 @@
 package dev.tasuki.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.json.Json;
 import io.temporal.activity.ActivityOptions;
@@ -65,11 +67,6 @@ final class ThroughTemporal implements AutoCloseable {
 
   private final TestWorkflowEnvironment temporal;
 
-  /**
-   * Starts the worker.
-   *
-   * @param codecs through which go all payloads
-   */
   ThroughTemporal(DynamicActivity activity, PayloadCodec... codecs) {
     temporal =
         TestWorkflowEnvironment.newInstance(
@@ -103,6 +100,10 @@ final class ThroughTemporal implements AutoCloseable {
                 activity, WorkflowOptions.newBuilder().setTaskQueue("tasuki").build());
     workflow.start(argument);
     return workflow.getResult(answer);
+  }
+
+  FailureDetails failureOf(String activity, ActionCall call) {
+    return failureOf(catchThrowable(() -> call(activity, call, Object.class)));
   }
 
   /** What a failed call tells the run. */

@@ -2,71 +2,38 @@ package dev.tasuki.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class AccountCheckupTest {
-  private HttpServer sts;
+  @AutoClose private final LoopbackServer sts = new LoopbackServer(this::serve);
   private int status = 200;
   private String account = "123456789012";
 
-  @BeforeEach
-  void start() throws IOException {
-    sts = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    sts.createContext(
-        "/",
-        exchange -> {
-          byte[] answer =
-              (status == 200
-                      ? """
+  private void serve(HttpExchange exchange) throws IOException {
+    String answer =
+        status == 200
+            ? """
                         <GetCallerIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
                         <GetCallerIdentityResult><Arn>arn:aws:iam::%s:user/tasuki</Arn>
                         <Account>%s</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"""
-                          .formatted(account, account)
-                      : """
+                .formatted(account, account)
+            : """
                         <ErrorResponse><Error><Code>InvalidClientTokenId</Code>
-                        <Message>The security token is invalid</Message></Error></ErrorResponse>""")
-                  .getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(status, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    sts.start();
-  }
-
-  @AfterEach
-  void stop() {
-    sts.stop(0);
+                        <Message>The security token is invalid</Message></Error></ErrorResponse>""";
+    LoopbackServer.answer(exchange, status, "text/xml", answer);
   }
 
   private Diagnosis look() {
-    Account shop =
-        new Account(
-            "shop",
-            "production",
-            "123456789012",
-            "",
-            List.of("eu-west-1"),
-            Optional.of("http://127.0.0.1:" + sts.getAddress().getPort()),
-            Optional.of(new SecretReference("env:ID")),
-            Optional.of(new SecretReference("env:KEY")),
-            Optional.empty());
-    try (ConfiguredAccounts accounts =
-        new ConfiguredAccounts(new TreeMap<>(Map.of("shop", shop)), SecretReference::text)) {
+    Account shop = FakeAws.shop(Optional.of(sts.url()));
+    try (ConfiguredAccounts accounts = FakeAws.clients(shop)) {
       return new AccountCheckup(shop, accounts, Locale.ENGLISH).look().getFirst();
     }
   }
@@ -88,7 +55,7 @@ class AccountCheckupTest {
   void credentialsThatAwsRefusesOrNobodyWhoAnswersAreTold() {
     status = 403;
     assertThat(look().line()).contains("cannot be used: AWS answered 403 InvalidClientTokenId");
-    sts.stop(0);
+    sts.close();
     assertThat(look().line()).contains("cannot be used: nothing could be sent");
   }
 }

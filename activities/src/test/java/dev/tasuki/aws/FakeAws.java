@@ -3,17 +3,15 @@ package dev.tasuki.aws;
 import static java.util.stream.Collectors.joining;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +20,7 @@ import java.util.regex.Pattern;
 final class FakeAws implements AutoCloseable {
   private static final Pattern ACTION = Pattern.compile("Action=([A-Za-z]+)");
 
-  private final HttpServer server;
+  private final LoopbackServer server;
   private final List<String> bodies = new ArrayList<>();
   private String instanceId = "i-0123456789abcdef0";
   private String group = "workers";
@@ -31,32 +29,36 @@ final class FakeAws implements AutoCloseable {
   private String ec2State = "running";
   private int terminateStatus = 200;
 
-  FakeAws() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::serve);
-    server.start();
+  FakeAws() {
+    server = new LoopbackServer(this::serve);
   }
 
   ConfiguredAccounts clients() {
-    return clients("http://127.0.0.1:" + server.getAddress().getPort());
+    return clients(server.url());
   }
 
   /** Clients of one account, at this place. */
   static ConfiguredAccounts clients(String url) {
-    SortedMap<String, Account> accounts = new TreeMap<>();
-    accounts.put(
+    return clients(shop(Optional.of(url)));
+  }
+
+  static ConfiguredAccounts clients(Account account) {
+    return new ConfiguredAccounts(
+        new TreeMap<>(Map.of(account.name(), account)),
+        reference -> reference.text().equals("env:ID") ? "AKIAOWN" : "own-secret");
+  }
+
+  static Account shop(Optional<String> endpoint) {
+    return new Account(
         "shop",
-        new Account(
-            "shop",
-            "production",
-            "123456789012",
-            "",
-            List.of("eu-west-1"),
-            Optional.of(url),
-            Optional.of(new SecretReference("env:ID")),
-            Optional.of(new SecretReference("env:KEY")),
-            Optional.empty()));
-    return new ConfiguredAccounts(accounts, SecretReference::text);
+        "production",
+        "123456789012",
+        "",
+        List.of("eu-west-1"),
+        endpoint,
+        Optional.of(new SecretReference("env:ID")),
+        Optional.of(new SecretReference("env:KEY")),
+        Optional.empty());
   }
 
   /** As Auto Scaling sees the instance; empty: in no group. */
@@ -90,24 +92,21 @@ final class FakeAws implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 
   private void serve(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    byte[] bytes;
+    String answer;
     int status;
     synchronized (this) {
       bodies.add(body);
       Matcher action = ACTION.matcher(body);
       String name = action.find() ? action.group(1) : "";
       status = name.startsWith("Terminate") ? terminateStatus : 200;
-      bytes = answer(name, status).getBytes(StandardCharsets.UTF_8);
+      answer = answer(name, status);
     }
-    exchange.getResponseHeaders().set("Content-Type", "text/xml");
-    exchange.sendResponseHeaders(status, bytes.length);
-    exchange.getResponseBody().write(bytes);
-    exchange.close();
+    LoopbackServer.answer(exchange, status, "text/xml", answer);
   }
 
   private String answer(String action, int status) {

@@ -1,18 +1,14 @@
 package dev.tasuki.aws;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.configuration.ClusterAccess.Login;
-import dev.tasuki.configuration.SecretReference;
-import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.kubernetes.access.EksTokens.Token;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -22,11 +18,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PresignedTokensTest {
@@ -42,61 +35,29 @@ class PresignedTokensTest {
   private static final String ROLE = "arn:aws:iam::123456789012:role/tasuki-reads";
 
   private final List<String> asked = new ArrayList<>();
-  private HttpServer sts;
+  @AutoClose private final LoopbackServer sts = new LoopbackServer(this::serve);
   private int status = 200;
   private Instant sessionEnds = NOON.plus(Duration.ofHours(1));
 
-  @BeforeEach
-  void start() throws IOException {
-    sts = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    sts.createContext(
-        "/",
-        exchange -> {
-          asked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-          byte[] answer =
-              (status == 200
-                      ? """
+  private void serve(HttpExchange exchange) throws IOException {
+    asked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+    String answer =
+        status == 200
+            ? """
                         <AssumeRoleResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
                         <AssumeRoleResult><Credentials>
                         <AccessKeyId>ASIAROLE</AccessKeyId><SecretAccessKey>role-secret</SecretAccessKey>
                         <SessionToken>session</SessionToken><Expiration>%s</Expiration>
                         </Credentials></AssumeRoleResult></AssumeRoleResponse>"""
-                          .formatted(sessionEnds)
-                      : """
+                .formatted(sessionEnds)
+            : """
                         <ErrorResponse><Error><Code>AccessDenied</Code>
-                        <Message>may not assume it</Message></Error></ErrorResponse>""")
-                  .getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(status, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    sts.start();
-  }
-
-  @AfterEach
-  void stop() {
-    sts.stop(0);
-  }
-
-  private ConfiguredAccounts accounts() {
-    Account shop =
-        new Account(
-            "shop",
-            "production",
-            "123456789012",
-            "",
-            List.of("eu-west-1"),
-            Optional.of("http://127.0.0.1:" + sts.getAddress().getPort()),
-            Optional.of(new SecretReference("env:ID")),
-            Optional.of(new SecretReference("env:KEY")),
-            Optional.empty());
-    return new ConfiguredAccounts(
-        new TreeMap<>(Map.of("shop", shop)),
-        reference -> reference.text().equals("env:ID") ? "AKIAOWN" : "own-secret");
+                        <Message>may not assume it</Message></Error></ErrorResponse>""";
+    LoopbackServer.answer(exchange, status, "text/xml", answer);
   }
 
   private Token token(Optional<String> role) {
-    try (ConfiguredAccounts accounts = accounts();
+    try (ConfiguredAccounts accounts = FakeAws.clients(sts.url());
         PresignedTokens tokens = new PresignedTokens(accounts, Clock.fixed(NOON, ZoneOffset.UTC))) {
       return tokens.make("shop", new Login.Eks("shop-prod", "eu-west-1", role));
     }
@@ -136,7 +97,7 @@ class PresignedTokensTest {
 
   @Test
   void anotherClusterHasAnotherSignature() {
-    try (ConfiguredAccounts accounts = accounts();
+    try (ConfiguredAccounts accounts = FakeAws.clients(sts.url());
         PresignedTokens tokens = new PresignedTokens(accounts, Clock.fixed(NOON, ZoneOffset.UTC))) {
       assertThat(tokens.make("shop", new Login.Eks("a", "eu-west-1", Optional.empty())).text())
           .isNotEqualTo(
@@ -170,14 +131,7 @@ class PresignedTokensTest {
   void aRoleThatMayNotBeAssumedIsADenialThatNamesIt() {
     status = 403;
 
-    assertThatThrownBy(() -> token(Optional.of(ROLE)))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            refused -> {
-              assertThat(refused.error()).isEqualTo(RunbookError.TARGET_DENIED);
-              assertThat(refused)
-                  .hasMessageContainingAll(
-                      "\"shop-prod\"", "the role \"" + ROLE + "\"", "may not assume it");
-            });
+    assertRefused(RunbookError.TARGET_DENIED, () -> token(Optional.of(ROLE)))
+        .hasMessageContainingAll("\"shop-prod\"", "the role \"" + ROLE + "\"", "may not assume it");
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.evidence;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import dev.tasuki.attempt.EvidenceRequest;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +24,7 @@ final class SealingTest {
   void whereNothingCanBeWrittenTheStepFails() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "x");
     Sealing full = new Sealing(Optional.of(new PayloadFolder(file.resolve("below"))));
-    assertThatThrownBy(() -> full.seal(request()))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            e -> assertThat(e.error()).isEqualTo(RunbookError.TARGET_TRANSIENT));
+    assertRefused(RunbookError.TARGET_TRANSIENT, () -> full.seal(request()));
     assertThatThrownBy(() -> new Sealing(Optional.empty()).seal(request()))
         .hasMessageContaining("evidence: { folder:");
   }

@@ -13,12 +13,10 @@ import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,17 +30,7 @@ class DecideCsrHandTest {
   private static final String NODE = "O=system:nodes,CN=system:node:n1";
 
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of("decision", "approve"));
-  private FakeCluster cluster;
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new FakeCluster();
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
 
   private ObjectNode asked(Requests request) {
     return asked(request.base64());

@@ -1,15 +1,13 @@
 package dev.tasuki.trust;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.DigestTree;
 import dev.tasuki.attempt.GateProof;
 import dev.tasuki.attempt.GateQuestion;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.ContainFirst;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Person;
@@ -37,9 +35,7 @@ class ApprovalCheckTest {
   }
 
   private void refused(Optional<GateProof> proof, RunbookError code, String why) {
-    assertThatThrownBy(() -> change(proof))
-        .isInstanceOfSatisfying(RunbookException.class, e -> assertThat(e.error()).isEqualTo(code))
-        .hasMessageContaining(why);
+    assertRefused(code, () -> change(proof)).hasMessageContaining(why);
   }
 
   private void change(Optional<GateProof> proof) {

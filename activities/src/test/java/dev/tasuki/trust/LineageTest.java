@@ -1,13 +1,12 @@
 package dev.tasuki.trust;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static dev.tasuki.trust.Verdicts.allowed;
 import static dev.tasuki.trust.Verdicts.refused;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
@@ -254,14 +253,13 @@ class LineageTest {
     run.start = Forgery.start(Forgery.RUN, Forgery.RUNBOOK, Mode.DIAGNOSE);
     run.signed = Forgery.KEYS.signer().sign(run.start);
     run.begun();
-    assertThatThrownBy(
-            () ->
-                run.trust(Forgery.NOW)
-                    .checkChange(
-                        run.call(Optional.of(run.approvedBy(Forgery.HANAKO))),
-                        run.contract(),
-                        run.caller()))
-        .isInstanceOfSatisfying(
-            RunbookException.class, e -> assertThat(e.error()).isEqualTo(RunbookError.NOT_ALLOWED));
+    assertRefused(
+        RunbookError.NOT_ALLOWED,
+        () ->
+            run.trust(Forgery.NOW)
+                .checkChange(
+                    run.call(Optional.of(run.approvedBy(Forgery.HANAKO))),
+                    run.contract(),
+                    run.caller()));
   }
 }

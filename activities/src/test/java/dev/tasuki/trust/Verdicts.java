@@ -1,11 +1,9 @@
 package dev.tasuki.trust;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.util.Optional;
 
 /** Whether the call of a run is believed. */
@@ -21,9 +19,7 @@ final class Verdicts {
   }
 
   static void refused(Forgery run, RunbookError code, String why) {
-    assertThatThrownBy(() -> check(run))
-        .isInstanceOfSatisfying(RunbookException.class, e -> assertThat(e.error()).isEqualTo(code))
-        .hasMessageContaining(why);
+    assertRefused(code, () -> check(run)).hasMessageContaining(why);
   }
 
   private static void check(Forgery run) {

@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.access;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -16,7 +17,6 @@ import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.kubernetes.node.CordonNodeHand;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,17 +35,7 @@ class ConfiguredClustersTest {
 
   @TempDir Path folder;
 
-  private RecordingApi api;
-
-  @BeforeEach
-  void start() throws IOException {
-    api = new RecordingApi();
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RecordingApi api = new RecordingApi();
 
   private static ConfiguredClusters clusters(Cluster cluster) {
     return new ConfiguredClusters(
@@ -114,14 +103,10 @@ class ConfiguredClustersTest {
         clusters(
             RecordingApi.cluster(
                 NAME, RecordingApi.access(folder, api.url(), "reads"), Optional.empty()))) {
-      assertThatThrownBy(
+      assertRefused(
+              RunbookError.TARGET_UNCONFIGURED,
               () -> new CordonNodeHand(clusters).act(new CordonNode.Input("n1"), attempt))
-          .isInstanceOfSatisfying(
-              RunbookException.class,
-              refused -> {
-                assertThat(refused.error()).isEqualTo(RunbookError.TARGET_UNCONFIGURED);
-                assertThat(refused).hasMessageContaining("write \"change\" under clusters.prod-a");
-              });
+          .hasMessageContaining("write \"change\" under clusters.prod-a");
     }
     assertThat(api.requests()).extracting(RecordingApi.Request::method).containsOnly("GET");
   }
@@ -141,13 +126,8 @@ class ConfiguredClustersTest {
       Files.writeString(token, "second");
       node.get();
       Files.delete(token);
-      assertThatThrownBy(node::get)
-          .isInstanceOfSatisfying(
-              RunbookException.class,
-              refused -> {
-                assertThat(refused.error()).isEqualTo(RunbookError.TARGET_UNCONFIGURED);
-                assertThat(refused).hasMessageContaining("the token file \"" + token);
-              });
+      assertRefused(RunbookError.TARGET_UNCONFIGURED, node::get)
+          .hasMessageContaining("the token file \"" + token);
     }
     assertThat(api.requests())
         .extracting(RecordingApi.Request::token)

@@ -4,15 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.json.Json;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,17 +26,15 @@ import org.jspecify.annotations.Nullable;
  * terminate; it is gone after being listed {@code lingers} times more.
  */
 public final class FakeCluster implements KubernetesClients, AutoCloseable {
-  /** An answer to a request: status and body. */
   public record Answer(int status, String body) {}
 
-  /** A request as it came. */
   public record Request(String method, String path, String query, JsonNode body) {
     public boolean evictionOf(String pod) {
       return method.equals("POST") && path.endsWith("/pods/" + pod + "/eviction");
     }
   }
 
-  private final HttpServer server;
+  private final LoopbackServer server;
   private final KubernetesClient client;
   private final List<Request> requests = new ArrayList<>();
   private final SortedMap<String, ObjectNode> nodes = new TreeMap<>();
@@ -57,16 +50,9 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
   private int chunk = Integer.MAX_VALUE;
   private int goneChunks;
 
-  public FakeCluster() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::serve);
-    server.setExecutor(Executors.newSingleThreadExecutor());
-    server.start();
-    Config config =
-        new ConfigBuilder(Config.empty())
-            .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
-            .build();
-    client = ConfiguredClusters.client(config);
+  public FakeCluster() {
+    server = new LoopbackServer(this::serve, Executors.newSingleThreadExecutor());
+    client = WorkersClient.at(server.url());
   }
 
   @Override
@@ -77,7 +63,7 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
   @Override
   public void close() {
     client.close();
-    server.stop(0);
+    server.close();
   }
 
   public synchronized ObjectNode node(String name, boolean cordoned) {
@@ -230,11 +216,7 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
             query == null ? "" : query,
             json);
     Answer answer = answer(request);
-    byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
-    exchange.sendResponseHeaders(answer.status(), bytes.length);
-    exchange.getResponseBody().write(bytes);
-    exchange.close();
+    LoopbackServer.answer(exchange, answer.status(), "application/json", answer.body());
   }
 
   private synchronized Answer answer(Request request) {
@@ -286,10 +268,10 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
       return refused(409, "", "the UID in the precondition does not match");
     }
     terminating(name);
-    return new Answer(201, refusedBody());
+    return new Answer(201, acceptedBody());
   }
 
-  private static String refusedBody() {
+  private static String acceptedBody() {
     return "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Success\",\"code\":201}";
   }
 
@@ -346,11 +328,7 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
     }
     ArrayNode array = list.putArray("items");
     items.subList(from, to).forEach(item -> array.add(item.deepCopy()));
-    try {
-      return new Answer(200, Json.mapper().writeValueAsString(list));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return one(list);
   }
 
   private static ObjectNode required(@Nullable ObjectNode object) {

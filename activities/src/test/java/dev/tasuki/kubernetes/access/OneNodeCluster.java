@@ -1,45 +1,30 @@
 package dev.tasuki.kubernetes.access;
 
-import com.sun.net.httpserver.HttpServer;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
+import dev.tasuki.activity.LoopbackServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A cluster of which only one node can be read. */
 public final class OneNodeCluster implements KubernetesClients, AutoCloseable {
-  private final HttpServer server;
+  private final LoopbackServer server;
   private final KubernetesClient client;
   private final String name;
   private final String providerId;
   private volatile Optional<String> node;
   private int version;
 
-  public OneNodeCluster(String name, String providerId) throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  public OneNodeCluster(String name, String providerId) {
     this.name = name;
     this.providerId = providerId;
     this.node = Optional.of(json("uid-of-" + name, providerId, "{}", "[]", "{}"));
-    server.createContext(
-        "/",
-        exchange -> {
-          Optional<String> now = node;
-          byte[] bytes = now.orElse("{}").getBytes(StandardCharsets.UTF_8);
-          exchange.getResponseHeaders().set("Content-Type", "application/json");
-          exchange.sendResponseHeaders(now.isEmpty() ? 404 : 200, bytes.length);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
-        });
-    server.start();
-    Config config =
-        new ConfigBuilder(Config.empty())
-            .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
-            .build();
-    client = ConfiguredClusters.client(config);
+    server =
+        new LoopbackServer(
+            exchange -> {
+              Optional<String> now = node;
+              LoopbackServer.answer(
+                  exchange, now.isEmpty() ? 404 : 200, "application/json", now.orElse("{}"));
+            });
+    client = WorkersClient.at(server.url());
   }
 
   /** The node is gone from now on. */
@@ -75,6 +60,6 @@ public final class OneNodeCluster implements KubernetesClients, AutoCloseable {
   @Override
   public void close() {
     client.close();
-    server.stop(0);
+    server.close();
   }
 }

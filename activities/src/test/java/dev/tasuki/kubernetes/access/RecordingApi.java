@@ -1,13 +1,11 @@
 package dev.tasuki.kubernetes.access;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,20 +27,17 @@ final class RecordingApi implements AutoCloseable {
    */
   record Request(String method, String path, String token, String auditId) {}
 
-  private final HttpServer server;
+  private final LoopbackServer server;
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
   private final Set<String> strong = ConcurrentHashMap.newKeySet();
 
-  RecordingApi() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::serve);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.start();
+  RecordingApi() {
+    server = new LoopbackServer(this::serve, Executors.newVirtualThreadPerTaskExecutor());
   }
 
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   /** A bearer token that it does not know. */
@@ -84,11 +79,7 @@ final class RecordingApi implements AutoCloseable {
                "metadata": {"name": "n1", "uid": "uid-of-n1", "resourceVersion": "7"},
                "spec": {}}""";
     int status = unknown.contains(token) ? 401 : review ? 201 : 200;
-    byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
-    exchange.sendResponseHeaders(status, bytes.length);
-    exchange.getResponseBody().write(bytes);
-    exchange.close();
+    LoopbackServer.answer(exchange, status, "application/json", answer);
   }
 
   /** Access by a kubeconfig in this folder, as whoever has this token. */
@@ -115,6 +106,6 @@ final class RecordingApi implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.kubernetes.access;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** A client as a worker has it, for tests of other rooms. */
@@ -9,5 +10,9 @@ public final class WorkersClient {
 
   public static KubernetesClient of(Config config) {
     return ConfiguredClusters.client(config);
+  }
+
+  static KubernetesClient at(String url) {
+    return of(new ConfigBuilder(Config.empty()).withMasterUrl(url).build());
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.drain;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -18,34 +19,27 @@ import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DrainNodeHandTest {
-  private FakeCluster cluster;
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
   private RecordingAttempt attempt;
 
   @BeforeEach
-  void aCordonedNodeWithThreePods() throws IOException {
-    cluster = new FakeCluster();
+  void aCordonedNodeWithThreePods() {
     cluster.node("n1", true);
     cluster.pod("api-1");
     cluster.pod("api-2");
     cluster.pod("api-3");
     attempt = new RecordingAttempt(Calls.of("node", "n1"));
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   private Output drain(Input input) {
@@ -58,10 +52,6 @@ class DrainNodeHandTest {
 
   private static Input input(boolean deleteEmptyDir, boolean force, Optional<Duration> skip) {
     return new Input("n1", Optional.empty(), deleteEmptyDir, force, Duration.ofMinutes(2), skip);
-  }
-
-  private static RunbookError errorOf(Throwable thrown) {
-    return ((RunbookException) thrown).error();
   }
 
   @Test
@@ -115,8 +105,7 @@ class DrainNodeHandTest {
   void nothingIsSentOnceTheFenceRefuses() {
     attempt.refusedAfter(1);
 
-    assertThatThrownBy(() -> drain(plain()))
-        .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.FENCED));
+    assertRefused(RunbookError.FENCED, () -> drain(plain()));
     assertThat(cluster.evictionsOf("api-1")).isOne();
     assertThat(cluster.evictionsOf("api-2")).isZero();
   }
@@ -216,8 +205,7 @@ class DrainNodeHandTest {
     cluster.evictionsOf("api-2", always);
     attempt.cancelledAfter(Duration.ofSeconds(20));
 
-    assertThatThrownBy(() -> drain(plain()))
-        .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.CANCELLED));
+    assertRefused(RunbookError.CANCELLED, () -> drain(plain()));
   }
 
   @Test
@@ -387,7 +375,6 @@ class DrainNodeHandTest {
     facts.put(CordonNode.NODE_UID, "uid-of-its-predecessor");
     attempt = new RecordingAttempt(Calls.approved(attempt.call(), facts));
 
-    assertThatThrownBy(() -> drain(plain()))
-        .satisfies(thrown -> assertThat(errorOf(thrown)).isEqualTo(RunbookError.APPROVAL_STALE));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> drain(plain()));
   }
 }

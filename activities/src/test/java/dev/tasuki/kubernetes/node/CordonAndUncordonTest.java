@@ -11,26 +11,14 @@ import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookException;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class CordonAndUncordonTest {
   private static final String MARK = "node-replace/prod-a/n1 run-1";
 
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of("node", "n1"));
-  private FakeCluster cluster;
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new FakeCluster();
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
 
   private Hand.Outcome<CordonNode.Output> cordon() {
     return new CordonNodeHand(cluster).act(new CordonNode.Input("n1"), attempt);

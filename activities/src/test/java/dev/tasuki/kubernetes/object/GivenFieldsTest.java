@@ -1,13 +1,11 @@
 package dev.tasuki.kubernetes.object;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -43,11 +41,7 @@ final class GivenFieldsTest {
         "{'spec': {'a': [{'b': null}]}} | has no value for \"spec.a[].b\""
       })
   void whatNamesAnotherObjectOrTakesSomethingAwayIsRefused(String fields, String says) {
-    assertThatThrownBy(() -> check(fields))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            thrown -> assertThat(thrown.error()).isEqualTo(RunbookError.INPUT_INVALID))
-        .hasMessageContaining(says);
+    assertRefused(RunbookError.INPUT_INVALID, () -> check(fields)).hasMessageContaining(says);
   }
 
   @Test

@@ -14,13 +14,11 @@ import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,17 +30,7 @@ class KindsTest {
           + " \"creationTimestamp\": \"2026-11-22T06:00:00Z\" }";
 
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of(new TreeMap<>()));
-  private FakeCluster cluster;
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new FakeCluster();
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
 
   private static ObjectNode json(String text) {
     try {

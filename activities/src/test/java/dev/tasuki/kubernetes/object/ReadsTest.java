@@ -16,27 +16,15 @@ import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookException;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ReadsTest {
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of(new TreeMap<>()));
-  private FakeCluster cluster;
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new FakeCluster();
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
 
   private <T extends KubernetesObject> List<T> list(Kind kind, Class<T> type, String... labelKeys) {
     return new ListObjectsHand(cluster)

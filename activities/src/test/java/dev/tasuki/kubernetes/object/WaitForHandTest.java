@@ -11,29 +11,17 @@ import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class WaitForHandTest {
   private static final String PATH = "/api/v1/namespaces/shop/pods/db-0";
 
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of(new TreeMap<>()));
-  private FakeCluster cluster;
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
   private Runnable turn = () -> {};
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new FakeCluster();
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
 
   private void stands(String uid, String phase) {
     ObjectNode pod = Json.mapper().createObjectNode();

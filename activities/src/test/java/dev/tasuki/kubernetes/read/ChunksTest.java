@@ -1,10 +1,10 @@
 package dev.tasuki.kubernetes.read;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -61,16 +61,9 @@ class ChunksTest {
   @Test
   void moreThanMayBeIsAnErrorAndSoManyAreNone() {
     assertThat(Chunks.all(5, () -> list(5, 0, 0))).hasSize(5);
-    assertThatThrownBy(() -> Chunks.all(4, () -> list(5, 0, 0)))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            refused -> {
-              assertThat(refused.error()).isEqualTo(RunbookError.TARGET_INVALID);
-              assertThat(refused)
-                  .hasMessage(
-                      "there are more than 4 objects; narrow the list by namespace, selector or"
-                          + " fields");
-            });
+    assertRefused(RunbookError.TARGET_INVALID, () -> Chunks.all(4, () -> list(5, 0, 0)))
+        .hasMessage(
+            "there are more than 4 objects; narrow the list by namespace, selector or" + " fields");
   }
 
   @Test

@@ -84,11 +84,11 @@ final class ArgocdCalls {
   }
 
   Hand.Outcome<PauseAutosync.Output> pause() {
-    return hands.act(PauseAutosync.CONTRACT, toPause(), RealAttempt.ungated());
+    return hands.act(PauseAutosync.CONTRACT, toPause());
   }
 
   Hand.Outcome<ResumeAutosync.Output> resume() {
-    return hands.act(ResumeAutosync.CONTRACT, toResume(), RealAttempt.ungated());
+    return hands.act(ResumeAutosync.CONTRACT, toResume());
   }
 
   Hand.Outcome<TerminateOperation.Output> terminate(Attempt attempt) {

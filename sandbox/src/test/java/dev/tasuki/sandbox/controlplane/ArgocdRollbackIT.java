@@ -36,12 +36,11 @@ class ArgocdRollbackIT {
 
     OperationEnd end =
         app.hands()
-            .act(
+            .output(
                 RollBackApplication.CONTRACT,
                 app.backTo(4),
                 new PacedAttempt(
-                    RealAttempt.approved(look.facts()), () -> app.argo().move(ArgocdCalls.APP)))
-            .output();
+                    RealAttempt.approved(look.facts()), () -> app.argo().move(ArgocdCalls.APP)));
 
     assertThat(end.revision()).isEqualTo("aaa111");
     Map<String, Object> asked =
@@ -82,8 +81,7 @@ class ArgocdRollbackIT {
 
     assertThat(
             app.hands()
-                .act(RollBackApplication.CONTRACT, app.backTo(4), app.attempt())
-                .output()
+                .output(RollBackApplication.CONTRACT, app.backTo(4), app.attempt())
                 .revision())
         .isEqualTo("aaa111");
   }

@@ -98,11 +98,10 @@ class CertificateHandsIT {
                 new PacedAttempt(attempt.again(), () -> {}).lostAfter(1)));
     staff.assertAccepted(1, "patch", "certificates/status");
     RenewCertificate.Output output =
-        hands
-            .act(RenewCertificate.CONTRACT, renew(), new PacedAttempt(attempt.again(), this::issue))
-            .output();
+        hands.output(
+            RenewCertificate.CONTRACT, renew(), new PacedAttempt(attempt.again(), this::issue));
     RenewCertificate.Output again =
-        hands.act(RenewCertificate.CONTRACT, renew(), attempt.again()).output();
+        hands.output(RenewCertificate.CONTRACT, renew(), attempt.again());
 
     assertThat(output.revision()).isEqualTo(8);
     assertThat(output.notAfter()).isEqualTo("2027-02-27T03:00:00Z");

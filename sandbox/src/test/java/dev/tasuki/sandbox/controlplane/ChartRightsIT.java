@@ -59,20 +59,17 @@ class ChartRightsIT {
     shop.awaitBudget("tasuki-worker-default", 1);
     shop.awaitBudget("tasuki-starter", 1);
     try (Hands hands = Hands.of(logins)) {
-      hands.act(CordonNode.CONTRACT, new CordonNode.Input(shop.node(1)), RealAttempt.ungated());
+      hands.act(CordonNode.CONTRACT, new CordonNode.Input(shop.node(1)));
       DrainNode.Output drained =
-          hands
-              .act(
-                  DrainNode.CONTRACT,
-                  new DrainNode.Input(
-                      shop.node(1),
-                      Optional.empty(),
-                      true,
-                      false,
-                      Duration.ofMinutes(1),
-                      Optional.empty()),
-                  RealAttempt.ungated())
-              .output();
+          hands.output(
+              DrainNode.CONTRACT,
+              new DrainNode.Input(
+                  shop.node(1),
+                  Optional.empty(),
+                  true,
+                  false,
+                  Duration.ofMinutes(1),
+                  Optional.empty()));
 
       assertThat(drained.blocked()).isEmpty();
       assertThat(drained.evictedCount()).isEqualTo(2);

@@ -54,19 +54,12 @@ class ClusterReadsIT {
     event("old", "Killing", "Normal", 1, Duration.ofHours(3));
     Hands hands = staff.hire(Events.CONTRACT);
     Events.Output all =
-        hands
-            .act(
-                Events.CONTRACT,
-                new Events.Input(shop.namespace(), "Pod", "api-1", false, Duration.ofHours(1)),
-                RealAttempt.ungated())
-            .output();
+        hands.output(
+            Events.CONTRACT,
+            new Events.Input(shop.namespace(), "Pod", "api-1", false, Duration.ofHours(1)));
     Events.Output warnings =
-        hands
-            .act(
-                Events.CONTRACT,
-                new Events.Input(shop.namespace(), "", "", true, Duration.ofHours(1)),
-                RealAttempt.ungated())
-            .output();
+        hands.output(
+            Events.CONTRACT, new Events.Input(shop.namespace(), "", "", true, Duration.ofHours(1)));
 
     assertThat(all.count()).isEqualTo(2);
     assertThat(all.events()).extracting(Events.Report::reason).containsExactly("Pulled", "BackOff");
@@ -83,10 +76,7 @@ class ClusterReadsIT {
   @Test
   void theHungriestPodsComeFirstAndWithoutAMetricsServerItSaysSo() {
     Hands ofNodes = staff.hire(Top.CONTRACT, Map.of("of", "nodes"));
-    assertThatThrownBy(
-            () ->
-                ofNodes.act(
-                    Top.CONTRACT, new Top.Input("nodes", "", "", false), RealAttempt.ungated()))
+    assertThatThrownBy(() -> ofNodes.act(Top.CONTRACT, new Top.Input("nodes", "", "", false)))
         .hasMessageContaining("serves no metrics API");
     CustomResources.install(shop, "metrics-crds.yaml", "metrics.k8s.io/v1beta1", "PodMetrics");
     use("small", "100m", "2Gi");
@@ -103,12 +93,7 @@ class ClusterReadsIT {
   }
 
   private Top.Output top(Hands hands, boolean byMemory) {
-    return hands
-        .act(
-            Top.CONTRACT,
-            new Top.Input("pods", shop.namespace(), "", byMemory),
-            RealAttempt.ungated())
-        .output();
+    return hands.output(Top.CONTRACT, new Top.Input("pods", shop.namespace(), "", byMemory));
   }
 
   private void use(String pod, String cpu, String memory) {
@@ -146,8 +131,7 @@ class ClusterReadsIT {
     written(600, "<b>${x}</b> password=hunter2 done");
     PayloadStore store = new PayloadMemory();
     Hands hands = staff.hire(Hands.permissions(PodLogs.CONTRACT), Works.of(1, Optional.of(store)));
-    PodLogs.Output output =
-        hands.act(PodLogs.CONTRACT, logs("api-1", ""), RealAttempt.ungated()).output();
+    PodLogs.Output output = hands.output(PodLogs.CONTRACT, logs("api-1", ""));
 
     assertThat(output.cut()).isTrue();
     PodLogs.Lines lines = output.containers().getFirst();
@@ -159,15 +143,10 @@ class ClusterReadsIT {
     assertThat(all).endsWith(lines.text()).doesNotContain("hunter2");
     assertThat(all.lines().count()).isEqualTo(400);
 
-    assertThat(
-            hands
-                .act(PodLogs.CONTRACT, logs("api-1", "side"), RealAttempt.ungated())
-                .output()
-                .containers())
-        .isEmpty();
-    assertThatThrownBy(() -> hands.act(PodLogs.CONTRACT, logs("api-2", ""), RealAttempt.ungated()))
+    assertThat(hands.output(PodLogs.CONTRACT, logs("api-1", "side")).containers()).isEmpty();
+    assertThatThrownBy(() -> hands.act(PodLogs.CONTRACT, logs("api-2", "")))
         .hasMessageContaining("has no pod \"api-2\"");
-    assertThatThrownBy(() -> hands.act(PodLogs.CONTRACT, logs("", ""), RealAttempt.ungated()))
+    assertThatThrownBy(() -> hands.act(PodLogs.CONTRACT, logs("", "")))
         .hasMessageContaining("the logs of nobody");
   }
 }

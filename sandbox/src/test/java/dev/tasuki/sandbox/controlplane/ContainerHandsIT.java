@@ -85,7 +85,7 @@ class ContainerHandsIT {
   }
 
   private Exec.Output run(Hands hands, String command, String... args) {
-    return hands.act(Exec.CONTRACT, exec(command, Exec.NEVER, args), ungated()).output();
+    return hands.output(Exec.CONTRACT, exec(command, Exec.NEVER, args), ungated());
   }
 
   /** How often {@code mark} was run. */
@@ -117,9 +117,7 @@ class ContainerHandsIT {
     assertThat(marked()).as("a look runs nothing").isZero();
 
     Exec.Output output =
-        hands
-            .act(Exec.CONTRACT, mark, again(RealAttempt.approved(look.facts()), Exec.NEVER))
-            .output();
+        hands.output(Exec.CONTRACT, mark, again(RealAttempt.approved(look.facts()), Exec.NEVER));
 
     assertThat(output.succeeded()).as(output.reason()).isTrue();
     assertThat(output.exitCode()).isZero();
@@ -264,10 +262,9 @@ class ContainerHandsIT {
     assertThat(added()).as("a look adds nothing").isEmpty();
     RealAttempt first = RealAttempt.approved(look.facts());
 
-    DebugPod.Output output =
-        hands.act(DebugPod.CONTRACT, debug("tools", "capture"), first).output();
+    DebugPod.Output output = hands.output(DebugPod.CONTRACT, debug("tools", "capture"), first);
     DebugPod.Output again =
-        hands.act(DebugPod.CONTRACT, debug("tools", "capture"), first.again()).output();
+        hands.output(DebugPod.CONTRACT, debug("tools", "capture"), first.again());
 
     assertThat(output.changed()).isTrue();
     assertThat(again.changed()).as("after a lost attempt").isFalse();
@@ -281,7 +278,7 @@ class ContainerHandsIT {
             });
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () -> hands.act(DebugPod.CONTRACT, debug("tools", "other"), RealAttempt.ungated()),
+        () -> hands.act(DebugPod.CONTRACT, debug("tools", "other")),
         "made of something else");
 
     hands.act(DebugPod.CONTRACT, debug("tools", "capture"), RealAttempt.ungated().step("another"));
@@ -305,11 +302,11 @@ class ContainerHandsIT {
     Hands hands = debugging();
     assertRefused(
         RunbookError.NOT_LISTED,
-        () -> hands.act(DebugPod.CONTRACT, debug("plain"), RealAttempt.ungated()),
+        () -> hands.act(DebugPod.CONTRACT, debug("plain")),
         "no \"debug: true\"");
     assertRefused(
         RunbookError.NOT_LISTED,
-        () -> hands.act(DebugPod.CONTRACT, debug("other"), RealAttempt.ungated()),
+        () -> hands.act(DebugPod.CONTRACT, debug("other")),
         "it lists: plain, tools");
     assertThat(added()).isEmpty();
   }

@@ -137,7 +137,7 @@ class CordonHandsIT {
   @Test
   void whoMayOnlyReadIsDeniedAndToldWhat() {
     Hands reading = staff.hire(List.of(new Permission.Rbac("", "nodes", List.of("get"))));
-    assertThatThrownBy(() -> reading.act(CordonNode.CONTRACT, node, RealAttempt.ungated()))
+    assertThatThrownBy(() -> reading.act(CordonNode.CONTRACT, node))
         .satisfies(
             thrown ->
                 assertThat(new KubernetesFailures().read(thrown))

@@ -66,20 +66,12 @@ class DeleteHandIT {
 
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () ->
-            hands.act(
-                DeleteObject.CONTRACT,
-                delete("Deployment", "api", "another"),
-                RealAttempt.ungated()),
+        () -> hands.act(DeleteObject.CONTRACT, delete("Deployment", "api", "another")),
         "another object has taken its name");
     DeleteObject.Output gone =
-        hands
-            .act(DeleteObject.CONTRACT, delete("Deployment", "api", uid), RealAttempt.ungated())
-            .output();
+        hands.output(DeleteObject.CONTRACT, delete("Deployment", "api", uid));
     DeleteObject.Output again =
-        hands
-            .act(DeleteObject.CONTRACT, delete("Deployment", "api", uid), RealAttempt.ungated())
-            .output();
+        hands.output(DeleteObject.CONTRACT, delete("Deployment", "api", uid));
 
     assertThat(gone.changed()).isTrue();
     assertThat(gone.gone()).isTrue();
@@ -125,16 +117,15 @@ class DeleteHandIT {
         .contains("finalizer tasuki.test/keep may hold it");
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () -> hands.act(DeleteObject.CONTRACT, picky, RealAttempt.ungated()),
+        () -> hands.act(DeleteObject.CONTRACT, picky),
         "tasuki.test/keep");
-    DeleteObject.Output held =
-        hands.act(DeleteObject.CONTRACT, input, RealAttempt.ungated()).output();
+    DeleteObject.Output held = hands.output(DeleteObject.CONTRACT, input);
 
     assertThat(held.changed()).isTrue();
     assertThat(held.gone()).isFalse();
     assertThat(held.finalizers()).containsExactly("tasuki.test/keep");
     assertThat(map("kept").getMetadata().getFinalizers()).containsExactly("tasuki.test/keep");
-    assertThat(hands.act(DeleteObject.CONTRACT, input, RealAttempt.ungated()).changed()).isFalse();
+    assertThat(hands.act(DeleteObject.CONTRACT, input).changed()).isFalse();
   }
 
   @Test

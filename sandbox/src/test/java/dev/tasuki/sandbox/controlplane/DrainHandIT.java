@@ -42,11 +42,11 @@ class DrainHandIT {
 
   private void turnToTheSecondNode() {
     shop.unschedulable(2, false);
-    hands.act(CordonNode.CONTRACT, new CordonNode.Input(shop.node(1)), RealAttempt.ungated());
+    hands.act(CordonNode.CONTRACT, new CordonNode.Input(shop.node(1)));
   }
 
   private DrainNode.Output drain(DrainNode.Input input, RealAttempt attempt) {
-    return hands.act(DrainNode.CONTRACT, input, attempt).output();
+    return hands.output(DrainNode.CONTRACT, input, attempt);
   }
 
   @Test

@@ -68,7 +68,7 @@ class FaultsIT {
   }
 
   private void cordon(String node) {
-    hands.act(CordonNode.CONTRACT, new CordonNode.Input(node), RealAttempt.ungated());
+    hands.act(CordonNode.CONTRACT, new CordonNode.Input(node));
   }
 
   /** What a run is told. */
@@ -298,12 +298,10 @@ class FaultsIT {
             new Fault.Cut(false))) {
       proxy.spoil(request -> request.verb().equals("list"), 9, fault);
       FailureDetails failure =
-          failure(
-              ListObjects.CONTRACT,
-              () -> hands.act(ListObjects.CONTRACT, all, RealAttempt.ungated()));
+          failure(ListObjects.CONTRACT, () -> hands.act(ListObjects.CONTRACT, all));
       assertThat(failure.code()).as("%s", fault).isEqualTo(RunbookError.TARGET_TRANSIENT.id());
       proxy.mend();
-      var _ = hands.act(ListObjects.CONTRACT, all, RealAttempt.ungated());
+      var _ = hands.act(ListObjects.CONTRACT, all);
     }
   }
 }

@@ -106,6 +106,19 @@ final class Hands implements AutoCloseable {
     return all.of(contract).act(input, attempt);
   }
 
+  /** A first attempt that no gate covers. */
+  <I extends Record, O> Hand.Outcome<O> act(ActionContract<I, O> contract, I input) {
+    return act(contract, input, RealAttempt.ungated());
+  }
+
+  <I extends Record, O> O output(ActionContract<I, O> contract, I input, Attempt attempt) {
+    return act(contract, input, attempt).output();
+  }
+
+  <I extends Record, O> O output(ActionContract<I, O> contract, I input) {
+    return act(contract, input).output();
+  }
+
   <I extends Record, O> Look look(ActionContract<I, O> contract, I input) {
     return look(contract, input, RealAttempt.ungated());
   }

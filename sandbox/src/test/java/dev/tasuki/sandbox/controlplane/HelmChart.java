@@ -20,7 +20,6 @@ record HelmChart(Path folder) {
           .toAbsolutePath()
           .normalize();
 
-  /** What Helm said, and its exit code. */
   record Said(int code, String text) {}
 
   /** One of the chart's own examples. */

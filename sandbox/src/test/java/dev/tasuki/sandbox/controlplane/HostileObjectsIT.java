@@ -39,22 +39,16 @@ class HostileObjectsIT {
 
   private static SortedMap<String, Object> get(String kind, String apiVersion, String name) {
     KubernetesObject object =
-        hands
-            .act(
-                GetObject.CONTRACT,
-                new GetObject.Input(kind, apiVersion, SHOP.namespace(), name),
-                RealAttempt.ungated())
-            .output();
+        hands.output(
+            GetObject.CONTRACT, new GetObject.Input(kind, apiVersion, SHOP.namespace(), name));
     return Json.tree(object);
   }
 
   private static List<KubernetesObject> list(String kind, String apiVersion, String selector) {
     return hands
-        .act(
+        .output(
             ListObjects.CONTRACT,
-            new ListObjects.Input(kind, apiVersion, SHOP.namespace(), selector, "", List.of()),
-            RealAttempt.ungated())
-        .output()
+            new ListObjects.Input(kind, apiVersion, SHOP.namespace(), selector, "", List.of()))
         .items();
   }
 
@@ -210,14 +204,14 @@ class HostileObjectsIT {
     Look look = hands.look(ApplyObject.CONTRACT, input);
     assertThat(look.effects())
         .contains("spec.port: \"http\"", "spec.anything[\"a.b/c\"][1]: \"two\"");
-    assertThat(hands.act(ApplyObject.CONTRACT, input, RealAttempt.ungated()).changed()).isTrue();
-    assertThat(hands.act(ApplyObject.CONTRACT, input, RealAttempt.ungated()).changed()).isFalse();
+    assertThat(hands.act(ApplyObject.CONTRACT, input).changed()).isTrue();
+    assertThat(hands.act(ApplyObject.CONTRACT, input).changed()).isFalse();
     PatchObject.Input toNumber =
         new PatchObject.Input(
             "Odd", ODD, SHOP.namespace(), "odd", Map.of("spec", Map.of("port", 80)), "", "");
     assertThat(hands.look(PatchObject.CONTRACT, toNumber).effects())
         .contains("spec.port: \"http\" → 80");
-    assertThat(hands.act(PatchObject.CONTRACT, toNumber, RealAttempt.ungated()).changed()).isTrue();
+    assertThat(hands.act(PatchObject.CONTRACT, toNumber).changed()).isTrue();
 
     String read = Json.write(get("Odd", ODD, "odd"));
     assertThat(read).contains("\"port\":80", "\"\":\"an empty key\"", "\"three\":3.5");

@@ -87,7 +87,7 @@ class HundredPodsIT {
       attempt = lost.again();
     }
 
-    DrainNode.Output output = hands.act(DrainNode.CONTRACT, input, attempt).output();
+    DrainNode.Output output = hands.output(DrainNode.CONTRACT, input, attempt);
 
     assertThat(said.code()).as(said.text()).isNotZero();
     assertThat(on(ours, 1)).isEqualTo(on(theirs, 1));

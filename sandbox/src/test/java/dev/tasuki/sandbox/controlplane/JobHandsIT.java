@@ -99,9 +99,7 @@ class JobHandsIT {
     assertThat(jobs()).as("a look makes nothing").isEmpty();
 
     RunJob.Output output =
-        hands
-            .act(RunJob.CONTRACT, job("upgrade", "shop"), RealAttempt.approved(look.facts()))
-            .output();
+        hands.output(RunJob.CONTRACT, job("upgrade", "shop"), RealAttempt.approved(look.facts()));
 
     assertThat(output.succeeded()).as(output.reason()).isTrue();
     assertThat(output.exitCode()).isZero();
@@ -120,7 +118,7 @@ class JobHandsIT {
   void whatIsWrittenAtLengthGoesToTheStoreAndItsEndIntoTheAnswer() throws Exception {
     SharedControlPlane.containersWrote("a line of the log\n".repeat(3_000) + "the last line");
     Hands hands = running();
-    RunJob.Output output = hands.act(RunJob.CONTRACT, job(), RealAttempt.ungated()).output();
+    RunJob.Output output = hands.output(RunJob.CONTRACT, job());
 
     assertThat(output.log().text()).endsWith("the last line\n").hasSize(TAIL);
     assertThat(output.log().bytes()).isGreaterThan(TAIL);
@@ -142,7 +140,7 @@ class JobHandsIT {
         "goes on by itself");
     ends("Failed", 3);
 
-    RunJob.Output output = hands.act(RunJob.CONTRACT, job(HELD), first.again()).output();
+    RunJob.Output output = hands.output(RunJob.CONTRACT, job(HELD), first.again());
 
     assertThat(output.changed()).isFalse();
     assertThat(output.succeeded()).isFalse();
@@ -180,7 +178,7 @@ class JobHandsIT {
 
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () -> hands.act(RunJob.CONTRACT, job(), RealAttempt.ungated()),
+        () -> hands.act(RunJob.CONTRACT, job()),
         "was not made by this step");
     assertThat(made()).isZero();
   }
@@ -188,12 +186,11 @@ class JobHandsIT {
   @Test
   void aJobThatWouldBeMadeOfSomethingElseNowIsNotTakenOver() {
     Hands hands = running();
-    assertThat(hands.act(RunJob.CONTRACT, job("a"), RealAttempt.ungated()).output().succeeded())
-        .isTrue();
+    assertThat(hands.output(RunJob.CONTRACT, job("a")).succeeded()).isTrue();
 
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () -> hands.act(RunJob.CONTRACT, job("b"), RealAttempt.ungated()),
+        () -> hands.act(RunJob.CONTRACT, job("b")),
         "of something else");
   }
 
@@ -201,8 +198,7 @@ class JobHandsIT {
   void aJobHasATokenOnlyOfAnAccountThatIsAskedFor() {
     Hands hands = running();
     RunJob.Input input = of("tools", "default");
-    assertThat(hands.act(RunJob.CONTRACT, input, RealAttempt.ungated()).output().succeeded())
-        .isTrue();
+    assertThat(hands.output(RunJob.CONTRACT, input).succeeded()).isTrue();
 
     assertThat(jobs().getFirst().getSpec().getTemplate().getSpec())
         .satisfies(
@@ -266,7 +262,7 @@ class JobHandsIT {
     assertThat(jobs()).as("a look makes nothing").isEmpty();
 
     NetCheck.Output output =
-        hands.act(NetCheck.CONTRACT, input, RealAttempt.approved(look.facts())).output();
+        hands.output(NetCheck.CONTRACT, input, RealAttempt.approved(look.facts()));
 
     assertThat(output.ok()).isTrue();
     assertThat(output.results()).extracting(NetCheck.Reached::target).isEqualTo(input.targets());
@@ -286,7 +282,7 @@ class JobHandsIT {
     assertRefused(RunbookError.FENCED, () -> hands.act(NetCheck.CONTRACT, input, lost), "lost");
     ends("Failed", 1);
 
-    NetCheck.Output output = hands.act(NetCheck.CONTRACT, input, first.again()).output();
+    NetCheck.Output output = hands.output(NetCheck.CONTRACT, input, first.again());
 
     assertThat(output.ok()).isFalse();
     assertThat(output.changed()).isFalse();
@@ -306,7 +302,7 @@ class JobHandsIT {
         new NetCheck.Input("other", shop.namespace(), List.of("dns://api"), Duration.ofMinutes(1));
     assertRefused(
         RunbookError.NOT_LISTED,
-        () -> hands.act(NetCheck.CONTRACT, other, RealAttempt.ungated()),
+        () -> hands.act(NetCheck.CONTRACT, other),
         "it lists: plain, tools");
     Hands others = checking(2);
     assertStale(

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 record Kubectl(Path kubeconfig) {
   private static final long SECONDS = 120;
 
-  /** What it said, and its exit code. */
   record Said(int code, String text) {}
 
   static Kubectl of(ControlPlane plane, Path folder) {

@@ -64,13 +64,10 @@ class KubectlComparisonIT {
   }
 
   private DrainNode.Output drain(boolean anything) {
-    return hands
-        .act(
-            DrainNode.CONTRACT,
-            new DrainNode.Input(
-                ours.node(1), Optional.empty(), anything, anything, PATIENCE, Optional.empty()),
-            RealAttempt.ungated())
-        .output();
+    return hands.output(
+        DrainNode.CONTRACT,
+        new DrainNode.Input(
+            ours.node(1), Optional.empty(), anything, anything, PATIENCE, Optional.empty()));
   }
 
   @Test
@@ -111,7 +108,7 @@ class KubectlComparisonIT {
     ours.unschedulable(1, false);
 
     assertThat(kubectl.say("cordon", theirs.node(1)).code()).isZero();
-    hands.act(CordonNode.CONTRACT, new CordonNode.Input(ours.node(1)), RealAttempt.ungated());
+    hands.act(CordonNode.CONTRACT, new CordonNode.Input(ours.node(1)));
 
     for (Shop shop : List.of(theirs, ours)) {
       // The taint is the node controller's doing.

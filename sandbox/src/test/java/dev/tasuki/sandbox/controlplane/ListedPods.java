@@ -35,11 +35,9 @@ final class ListedPods {
 
   private static int list(Hands hands, String selector) {
     return hands
-        .act(
+        .output(
             ListObjects.CONTRACT,
-            new ListObjects.Input("Pod", "", "", selector, "", List.of(), 5_000),
-            RealAttempt.ungated())
-        .output()
+            new ListObjects.Input("Pod", "", "", selector, "", List.of(), 5_000))
         .items()
         .size();
   }

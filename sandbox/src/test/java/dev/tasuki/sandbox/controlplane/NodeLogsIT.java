@@ -85,12 +85,10 @@ class NodeLogsIT {
         .contains("signature");
 
     NodeLogs.Output output =
-        hands
-            .act(
-                NodeLogs.CONTRACT,
-                into("evidence"),
-                new PacedAttempt(attempt.again(), () -> ends("Success")))
-            .output();
+        hands.output(
+            NodeLogs.CONTRACT,
+            into("evidence"),
+            new PacedAttempt(attempt.again(), () -> ends("Success")));
 
     assertThat(output.ok()).isTrue();
     assertThat(output.uid()).as("the same request").isEqualTo(uid);
@@ -111,17 +109,15 @@ class NodeLogsIT {
             .formatted(shop.node(1)));
     assertRefused(
         RunbookError.TARGET_CONFLICT,
-        () -> hands.act(NodeLogs.CONTRACT, into(""), RealAttempt.ungated()),
+        () -> hands.act(NodeLogs.CONTRACT, into("")),
         "another request for the logs");
     ends("Success");
 
     NodeLogs.Output output =
-        hands
-            .act(
-                NodeLogs.CONTRACT,
-                into(""),
-                new PacedAttempt(RealAttempt.ungated(), () -> ends("SuccessWithErrors")))
-            .output();
+        hands.output(
+            NodeLogs.CONTRACT,
+            into(""),
+            new PacedAttempt(RealAttempt.ungated(), () -> ends("SuccessWithErrors")));
 
     assertThat(output.ok()).isFalse();
     assertThat(output.reason()).isEqualTo("SuccessWithErrors");

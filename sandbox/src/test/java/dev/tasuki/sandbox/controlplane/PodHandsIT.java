@@ -71,9 +71,8 @@ class PodHandsIT {
     assertThat(outcome.output().deleted()).containsExactly("evicted-1", "evicted-2");
     assertThat(outcome.output().count()).isEqualTo(2);
     staff.assertAccepted(2, "delete", "pods");
-    assertThat(hands.act(PrunePods.CONTRACT, prune(false), RealAttempt.ungated()).changed())
-        .isFalse();
-    assertThat(hands.act(PrunePods.CONTRACT, prune(true), RealAttempt.ungated()).output().deleted())
+    assertThat(hands.act(PrunePods.CONTRACT, prune(false)).changed()).isFalse();
+    assertThat(hands.output(PrunePods.CONTRACT, prune(true)).deleted())
         .as("a Job counts its own")
         .containsExactly("done");
     assertThat(shop.pods())
@@ -91,7 +90,7 @@ class PodHandsIT {
     assertStale(
         () -> hands.act(PrunePods.CONTRACT, prune(false), RealAttempt.approved(look.facts())));
     PrunePods.Input old = new PrunePods.Input(shop.namespace(), "", Duration.ofHours(1), false);
-    assertThat(hands.act(PrunePods.CONTRACT, old, RealAttempt.ungated()).changed()).isFalse();
+    assertThat(hands.act(PrunePods.CONTRACT, old).changed()).isFalse();
     assertThat(staff.accepted("delete", "pods")).isZero();
   }
 
@@ -125,19 +124,16 @@ class PodHandsIT {
     Hands hands = staff.hire(ForceDeletePod.CONTRACT);
     assertThatThrownBy(() -> hands.look(ForceDeletePod.CONTRACT, forget(uid)))
         .hasMessageContaining("says that it is ready");
-    assertThatThrownBy(() -> hands.act(ForceDeletePod.CONTRACT, forget(uid), RealAttempt.ungated()))
+    assertThatThrownBy(() -> hands.act(ForceDeletePod.CONTRACT, forget(uid)))
         .hasMessageContaining("says that it is ready");
     nodeIsIll();
-    assertThat(
-            hands.act(ForceDeletePod.CONTRACT, forget("another"), RealAttempt.ungated()).changed())
-        .isFalse();
+    assertThat(hands.act(ForceDeletePod.CONTRACT, forget("another")).changed()).isFalse();
     assertThat(shop.pod("db").get().getMetadata().getDeletionTimestamp()).isNull();
     Look look = hands.look(ForceDeletePod.CONTRACT, forget(uid));
     assertThat(look.effects()).anyMatch(line -> line.contains("example.com/backup"));
     RealAttempt attempt = RealAttempt.approved(look.facts());
 
-    ForceDeletePod.Output output =
-        hands.act(ForceDeletePod.CONTRACT, forget(uid), attempt).output();
+    ForceDeletePod.Output output = hands.output(ForceDeletePod.CONTRACT, forget(uid), attempt);
 
     assertThat(output.changed()).isTrue();
     assertThat(output.nodeName()).isEqualTo(shop.node(1));
@@ -147,7 +143,7 @@ class PodHandsIT {
     shop.edit(shop.pod("db"), read -> read.getMetadata().setFinalizers(List.of()));
     shop.await(() -> shop.pod("db").get() == null);
     ForceDeletePod.Output again =
-        hands.act(ForceDeletePod.CONTRACT, forget(uid), attempt.again()).output();
+        hands.output(ForceDeletePod.CONTRACT, forget(uid), attempt.again());
     assertThat(again.changed()).as("a lost attempt did it").isTrue();
     assertThat(again.nodeName()).isEqualTo(shop.node(1));
   }
@@ -198,8 +194,8 @@ class PodHandsIT {
     assertThat(ofTemplate().getResources().getLimits()).isNullOrEmpty();
     RealAttempt first = constant(RealAttempt.approved(look.facts()));
 
-    SetResources.Output output = hands.act(SetResources.CONTRACT, raise, first).output();
-    SetResources.Output again = hands.act(SetResources.CONTRACT, raise, first.again()).output();
+    SetResources.Output output = hands.output(SetResources.CONTRACT, raise, first);
+    SetResources.Output again = hands.output(SetResources.CONTRACT, raise, first.again());
 
     assertThat(limit(ofTemplate())).isEqualTo(new Quantity("0.5Gi"));
     assertThat(output.memoryLimitBefore()).isEqualTo("none");
@@ -248,7 +244,7 @@ class PodHandsIT {
     RealAttempt first = constant(RealAttempt.approved(look.facts())).lostAfter(1);
 
     assertThatThrownBy(() -> hands.act(SetResources.CONTRACT, raise, first));
-    SetResources.Output output = hands.act(SetResources.CONTRACT, raise, first.again()).output();
+    SetResources.Output output = hands.output(SetResources.CONTRACT, raise, first.again());
 
     assertThat(output.changed()).isTrue();
     assertThat(output.memoryLimitBefore()).isEqualTo("512Mi");
@@ -272,7 +268,7 @@ class PodHandsIT {
                         shop.pod(second), pod -> pod.getMetadata().getLabels().put("by", "other")));
 
     SetResources.Output output =
-        hands.act(SetResources.CONTRACT, memory("", "1Gi", true), attempt).output();
+        hands.output(SetResources.CONTRACT, memory("", "1Gi", true), attempt);
 
     assertThat(attempt.auditIds()).as("one was sent again").hasSizeGreaterThan(2);
     assertThat(output.memoryLimitBefore()).isEqualTo("512Mi");

@@ -43,7 +43,7 @@ class QuarantineHandsIT {
         .as("the policy comes first")
         .isEqualTo(labels);
     QuarantinePods.Output output =
-        hands.act(QuarantinePods.CONTRACT, cutOff(suspect), first.again()).output();
+        hands.output(QuarantinePods.CONTRACT, cutOff(suspect), first.again());
 
     assertThat(output.changed()).isTrue();
     assertThat(output.pods()).singleElement().matches(held -> held.labels().equals(labels));
@@ -58,8 +58,7 @@ class QuarantineHandsIT {
         .isNullOrEmpty();
     assertThat(
             hands
-                .act(QuarantinePods.CONTRACT, cutOff(suspect), first.again())
-                .output()
+                .output(QuarantinePods.CONTRACT, cutOff(suspect), first.again())
                 .pods()
                 .getFirst()
                 .labels())
@@ -69,17 +68,13 @@ class QuarantineHandsIT {
             () ->
                 hands.act(
                     QuarantinePods.CONTRACT,
-                    new QuarantinePods.Input(shop.namespace(), List.of(suspect), "INC-8"),
-                    RealAttempt.ungated()))
+                    new QuarantinePods.Input(shop.namespace(), List.of(suspect), "INC-8")))
         .hasMessageContaining("is in the quarantine of \"INC-7\" already");
 
     ReleasePods.Output released =
-        hands
-            .act(
-                ReleasePods.CONTRACT,
-                new ReleasePods.Input(shop.namespace(), List.of(suspect), INCIDENT),
-                RealAttempt.ungated())
-            .output();
+        hands.output(
+            ReleasePods.CONTRACT,
+            new ReleasePods.Input(shop.namespace(), List.of(suspect), INCIDENT));
 
     assertThat(released.released()).containsExactly(suspect);
     assertThat(released.policyGone()).isTrue();

@@ -27,11 +27,9 @@ class ReadHandsIT {
     for (Kind kind : Kind.values()) {
       List<KubernetesObject> items =
           hands
-              .act(
+              .output(
                   ListObjects.CONTRACT,
-                  new ListObjects.Input(kind.word(), "", in(kind), "", "", List.of()),
-                  RealAttempt.ungated())
-              .output()
+                  new ListObjects.Input(kind.word(), "", in(kind), "", "", List.of()))
               .items();
       assertThat(items).as(kind.word()).allMatch(item -> !item.name().isEmpty());
       if (List.of(Kind.NODE, Kind.POD, Kind.DEPLOYMENT, Kind.REPLICA_SET, Kind.EVENT, Kind.LEASE)
@@ -41,7 +39,7 @@ class ReadHandsIT {
     }
     assertThat(
             hands
-                .act(
+                .output(
                     ListObjects.CONTRACT,
                     new ListObjects.Input(
                         "Pod",
@@ -49,9 +47,7 @@ class ReadHandsIT {
                         shop.namespace(),
                         "app=web",
                         "spec.nodeName=" + shop.node(1),
-                        List.of("app")),
-                    RealAttempt.ungated())
-                .output()
+                        List.of("app")))
                 .items())
         .hasSize(3);
   }
@@ -77,12 +73,10 @@ class ReadHandsIT {
 
   private List<KubernetesObject> many(Hands hands, long limit) {
     return hands
-        .act(
+        .output(
             ListObjects.CONTRACT,
             new ListObjects.Input(
-                "ConfigMap", "v1", shop.namespace(), "many=yes", "", List.of(), limit),
-            RealAttempt.ungated())
-        .output()
+                "ConfigMap", "v1", shop.namespace(), "many=yes", "", List.of(), limit))
         .items();
   }
 

@@ -76,7 +76,6 @@ final class RealAttempt implements Attempt {
     return called(input, call.step());
   }
 
-  /** Of another step. */
   RealAttempt step(String step) {
     return called(call.input(), step);
   }

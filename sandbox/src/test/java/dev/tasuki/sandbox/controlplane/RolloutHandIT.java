@@ -61,12 +61,8 @@ class RolloutHandIT {
         hands.computeIfAbsent(
             "status",
             _ -> staff.hirePair(Hands.permissions(RolloutStatus.CONTRACT, Map.of("kind", kind))));
-    return reading
-        .act(
-            RolloutStatus.CONTRACT,
-            new RolloutStatus.Input(kind, shop.namespace(), "api", stableFor),
-            RealAttempt.ungated())
-        .output();
+    return reading.output(
+        RolloutStatus.CONTRACT, new RolloutStatus.Input(kind, shop.namespace(), "api", stableFor));
   }
 
   private Resource<Deployment> api() {

@@ -110,7 +110,6 @@ final class Shop
     return premises().nodes().get(number - 1);
   }
 
-  /** Who works here. */
   Staff staff() {
     return staff;
   }

@@ -59,7 +59,6 @@ final class Staff {
     return at(Hands.of(shop.plane().logins(name, permissions)));
   }
 
-  /** Who may do everything. */
   Hands hireAdmin() {
     names.add("admin");
     return at(Hands.of(shop.plane().admin()));

@@ -57,15 +57,14 @@ class ToolJobsIT {
     HelmHistory.Input input =
         new HelmHistory.Input("tools", shop.namespace(), "default", "shop", "shop", WITHIN);
     Hands hands = hands(HelmHistory.CONTRACT, 1);
-    HelmHistory.Output output =
-        hands.act(HelmHistory.CONTRACT, input, RealAttempt.ungated()).output();
+    HelmHistory.Output output = hands.output(HelmHistory.CONTRACT, input);
     assertThat(output.ok()).isTrue();
     assertThat(output.previousGood()).isEqualTo(6);
     assertThat(jobs())
         .containsExactly(
             List.of("history", "shop", "--namespace", "shop", "--max", "20", "--output", "json"));
 
-    assertThat(hands.act(HelmHistory.CONTRACT, input, RealAttempt.ungated()).output())
+    assertThat(hands.output(HelmHistory.CONTRACT, input))
         .as("a repeat asks the same Job")
         .isEqualTo(output);
     assertThat(jobs()).hasSize(1);
@@ -84,7 +83,7 @@ class ToolJobsIT {
         "image");
     assertThat(jobs()).isEmpty();
     HelmRollback.Output output =
-        hands.act(HelmRollback.CONTRACT, rollback(), RealAttempt.approved(look.facts())).output();
+        hands.output(HelmRollback.CONTRACT, rollback(), RealAttempt.approved(look.facts()));
     assertThat(output.ok()).isTrue();
     assertThat(output.text()).contains("success");
     assertThat(jobs())
@@ -101,13 +100,13 @@ class ToolJobsIT {
     SharedControlPlane.containersWrote(
         "[{\"code\":\"IST0101\",\"level\":\"Error\",\"message\":\"no host\",\"origin\":\"x\"}]");
     Hands hands = hands(CheckMesh.CONTRACT, 1);
-    CheckMesh.Output output = hands.act(CheckMesh.CONTRACT, input, attempt).output();
+    CheckMesh.Output output = hands.output(CheckMesh.CONTRACT, input, attempt);
     assertThat(output.read()).isTrue();
     assertThat(output.ok()).isFalse();
     assertThat(output.findings()).singleElement().matches(one -> one.code().equals("IST0101"));
 
     SharedControlPlane.containersWrote("Error: unable to connect");
-    CheckMesh.Output unread = hands.act(CheckMesh.CONTRACT, input, attempt).output();
+    CheckMesh.Output unread = hands.output(CheckMesh.CONTRACT, input, attempt);
     assertThat(unread.read()).isFalse();
     assertThat(unread.ok()).isFalse();
     assertThat(unread.text()).contains("unable to connect");

@@ -56,9 +56,8 @@ class WaitForIT {
               }
             });
     WaitFor.Output ready =
-        hands
-            .act(WaitFor.CONTRACT, wait("Ready", "", "True", false, Duration.ofMinutes(5)), attempt)
-            .output();
+        hands.output(
+            WaitFor.CONTRACT, wait("Ready", "", "True", false, Duration.ofMinutes(5)), attempt);
     assertThat(looks).hasValue(2);
     assertThat(attempt.lines())
         .first()
@@ -67,8 +66,7 @@ class WaitForIT {
     assertThat(ready.uid()).isEqualTo(shop.pods().getFirst().getMetadata().getUid());
 
     WaitFor.Input phase = wait("", "status.phase", "Running", false, Duration.ofSeconds(1));
-    assertThat(hands.act(WaitFor.CONTRACT, phase, RealAttempt.ungated()).output().uid())
-        .isEqualTo(ready.uid());
+    assertThat(hands.output(WaitFor.CONTRACT, phase).uid()).isEqualTo(ready.uid());
 
     List<String> lines = new ArrayList<>();
     WaitFor.Input stable =
@@ -91,8 +89,7 @@ class WaitForIT {
         new PacedAttempt(RealAttempt.ungated(), () -> shop.pod("api-1").delete());
     assertThat(
             hands
-                .act(WaitFor.CONTRACT, wait("", "", "", true, Duration.ofMinutes(5)), deleting)
-                .output()
+                .output(WaitFor.CONTRACT, wait("", "", "", true, Duration.ofMinutes(5)), deleting)
                 .uid())
         .isEmpty();
   }
@@ -128,9 +125,7 @@ class WaitForIT {
                           .anyMatch(pod -> !pod.getMetadata().getUid().equals(old)));
             });
     WaitFor.Output gone =
-        hands
-            .act(WaitFor.CONTRACT, waitForDb(old, "", true, Duration.ofMinutes(5)), attempt)
-            .output();
+        hands.output(WaitFor.CONTRACT, waitForDb(old, "", true, Duration.ofMinutes(5)), attempt);
     shop.awaitRunning(1);
     Pod back = shop.pods().getFirst();
 
@@ -139,10 +134,7 @@ class WaitForIT {
     assertThat(back.getMetadata().getName()).isEqualTo("db-0");
     assertThatThrownBy(
             () ->
-                hands.act(
-                    WaitFor.CONTRACT,
-                    waitForDb(old, "Ready", false, Duration.ofMinutes(5)),
-                    RealAttempt.ungated()))
+                hands.act(WaitFor.CONTRACT, waitForDb(old, "Ready", false, Duration.ofMinutes(5))))
         .hasMessageContaining(
             "has UID \"%s\", not \"%s\"".formatted(back.getMetadata().getUid(), old))
         .isInstanceOfSatisfying(
@@ -150,19 +142,13 @@ class WaitForIT {
             thrown -> assertThat(thrown.error()).isEqualTo(RunbookError.TARGET_NOT_FOUND));
     assertThat(
             hands
-                .act(
+                .output(
                     WaitFor.CONTRACT,
-                    waitForDb(back.getMetadata().getUid(), "Ready", false, Duration.ofMinutes(5)),
-                    RealAttempt.ungated())
-                .output()
+                    waitForDb(back.getMetadata().getUid(), "Ready", false, Duration.ofMinutes(5)))
                 .uid())
         .isEqualTo(back.getMetadata().getUid());
     assertThatThrownBy(
-            () ->
-                hands.act(
-                    WaitFor.CONTRACT,
-                    waitForDb("", "", true, Duration.ofSeconds(1)),
-                    RealAttempt.ungated()))
+            () -> hands.act(WaitFor.CONTRACT, waitForDb("", "", true, Duration.ofSeconds(1))))
         .as("by its name alone")
         .hasMessageContaining("waited for is \"gone\"");
   }
@@ -175,8 +161,7 @@ class WaitForIT {
             () ->
                 hands.act(
                     WaitFor.CONTRACT,
-                    wait("", "status.phase", "Succeeded", false, Duration.ofSeconds(1)),
-                    RealAttempt.ungated()))
+                    wait("", "status.phase", "Succeeded", false, Duration.ofSeconds(1))))
         .hasMessageContaining("status.phase is \"Running\", waited for is \"Succeeded\"")
         .isInstanceOfSatisfying(
             RunbookException.class,
@@ -185,8 +170,7 @@ class WaitForIT {
             () ->
                 hands.act(
                     WaitFor.CONTRACT,
-                    wait("Ready", "status.phase", "True", false, Duration.ofSeconds(1)),
-                    RealAttempt.ungated()))
+                    wait("Ready", "status.phase", "True", false, Duration.ofSeconds(1))))
         .hasMessageContaining("write one of condition, field and gone, not 2");
   }
 }

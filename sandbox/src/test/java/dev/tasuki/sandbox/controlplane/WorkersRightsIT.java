@@ -31,10 +31,7 @@ class WorkersRightsIT {
 
   private List<String> denied(Access identity, List<String> asks) {
     try (Hands hands = Hands.of(identity)) {
-      return hands
-          .act(AccessReview.CONTRACT, new AccessReview.Input(asks), RealAttempt.ungated())
-          .output()
-          .denied();
+      return hands.output(AccessReview.CONTRACT, new AccessReview.Input(asks)).denied();
     }
   }
 

@@ -58,8 +58,8 @@ class WorkloadHandsIT {
     assertThat(replicas()).isEqualTo(2);
     RealAttempt first = constant(RealAttempt.approved(look.facts()));
 
-    Scale.Output output = hands.act(Scale.CONTRACT, to(5), first).output();
-    Scale.Output again = hands.act(Scale.CONTRACT, to(5), first.again()).output();
+    Scale.Output output = hands.output(Scale.CONTRACT, to(5), first);
+    Scale.Output again = hands.output(Scale.CONTRACT, to(5), first.again());
 
     assertThat(output.previous()).isEqualTo(2);
     assertThat(output.resourceVersionBefore()).isNotEqualTo(output.resourceVersion());
@@ -104,14 +104,14 @@ class WorkloadHandsIT {
     shop.await(() -> changes() == 1);
     assertThat(taints()).extracting(Taint::getKey).contains(KEY);
 
-    assertThat(hands.act(UntaintNode.CONTRACT, back, RealAttempt.ungated()).changed()).isTrue();
+    assertThat(hands.act(UntaintNode.CONTRACT, back).changed()).isTrue();
     assertThat(taints()).extracting(Taint::getKey).doesNotContain(KEY);
-    assertThat(hands.act(UntaintNode.CONTRACT, back, RealAttempt.ungated()).changed()).isFalse();
+    assertThat(hands.act(UntaintNode.CONTRACT, back).changed()).isFalse();
 
     shop.edit(
         shop.client().nodes().withName(shop.node(1)),
         node -> node.getSpec().getTaints().add(new Taint("NoSchedule", KEY, null, "yes")));
-    UntaintNode.Output left = hands.act(UntaintNode.CONTRACT, back, RealAttempt.ungated()).output();
+    UntaintNode.Output left = hands.output(UntaintNode.CONTRACT, back);
     assertThat(left.because()).contains("not a run");
     assertThat(taints()).extracting(Taint::getKey).contains(KEY);
   }
@@ -156,10 +156,7 @@ class WorkloadHandsIT {
     shop.awaitRunning(4);
     shop.awaitBudget("web", 1);
     Hands hands = staff.hirePair(DrainPlan.CONTRACT);
-    DrainPlan.Output plan =
-        hands
-            .act(DrainPlan.CONTRACT, new DrainPlan.Input(shop.node(1)), RealAttempt.ungated())
-            .output();
+    DrainPlan.Output plan = hands.output(DrainPlan.CONTRACT, new DrainPlan.Input(shop.node(1)));
 
     assertThat(plan.evictsCount()).isEqualTo(3);
     assertThat(plan.needsDeleteEmptyDir()).isTrue();
@@ -174,32 +171,21 @@ class WorkloadHandsIT {
   void theApiSaysHowItIsAndWhatTasukiMay() {
     Hands hands = staff.hirePair(AccessReview.CONTRACT, ApiHealth.CONTRACT);
     ApiHealth.Output health =
-        hands
-            .act(
-                ApiHealth.CONTRACT,
-                new ApiHealth.Input(ApiHealth.Endpoint.READYZ),
-                RealAttempt.ungated())
-            .output();
+        hands.output(ApiHealth.CONTRACT, new ApiHealth.Input(ApiHealth.Endpoint.READYZ));
     assertThat(health.failed()).isEmpty();
     assertThat(health.minor())
         .isEqualTo(Long.parseLong(shop.client().getKubernetesVersion().getMinor()));
 
     AccessReview.Output review =
-        hands
-            .act(
-                AccessReview.CONTRACT,
-                new AccessReview.Input(
-                    List.of(
-                        "create selfsubjectaccessreviews.authorization.k8s.io", "delete nodes")),
-                RealAttempt.ungated())
-            .output();
+        hands.output(
+            AccessReview.CONTRACT,
+            new AccessReview.Input(
+                List.of("create selfsubjectaccessreviews.authorization.k8s.io", "delete nodes")));
     assertThat(review.denied()).containsExactly("delete nodes");
     assertThatThrownBy(
             () ->
                 hands.act(
-                    AccessReview.CONTRACT,
-                    new AccessReview.Input(List.of("delete nodes; rm -rf")),
-                    RealAttempt.ungated()))
+                    AccessReview.CONTRACT, new AccessReview.Input(List.of("delete nodes; rm -rf"))))
         .hasMessageContaining("is no question");
   }
 }
