@@ -139,11 +139,11 @@ final class Subject {
   }
 
   void error(RunbookError code, Place place, String message) {
-    problems.add(Problem.error(code, place, message));
+    problems.error(code, place, message);
   }
 
   void error(RunbookError code, Place place, String message, String hint) {
-    problems.add(Problem.error(code, place, message).withHint(hint));
+    problems.error(code, place, message, hint);
   }
 
   void warning(RunbookError code, Place place, String message, String hint) {

@@ -186,37 +186,33 @@ final class BlockCopies {
     private void onlyOfRunbooks(Step.Run run, String id) {
       for (String key : List.of("mode", "wait")) {
         if (file.sources().node(origin(run), key).isPresent()) {
-          problems.add(
-              Problem.error(
-                      RunbookError.KEY_MISPLACED,
-                      file.sources().keyPlace(origin(run), key),
-                      "\"%s\" is about runbooks that run as children, but \"%s\" is a block"
-                          .formatted(key, id))
-                  .withHint("remove it: a block is copied in and runs as this runbook does"));
+          problems.error(
+              RunbookError.KEY_MISPLACED,
+              file.sources().keyPlace(origin(run), key),
+              "\"%s\" is about runbooks that run as children, but \"%s\" is a block"
+                  .formatted(key, id),
+              "remove it: a block is copied in and runs as this runbook does");
         }
       }
     }
 
     private void includesItself(Step.Run first, String id) {
       String way = String.join(" → ", chain) + " → " + id;
-      problems.add(
-          Problem.error(
-                  RunbookError.FILE_INCLUDES_ITSELF,
-                  into.sources().place(origin(first), "run"),
-                  "the block includes itself: " + way)
-              .withHint("a block is copied in; what repeats is a \"foreach\" or an \"until\""));
+      problems.error(
+          RunbookError.FILE_INCLUDES_ITSELF,
+          into.sources().place(origin(first), "run"),
+          "the block includes itself: " + way,
+          "a block is copied in; what repeats is a \"foreach\" or an \"until\"");
     }
 
     private void tooMany(Step.Run first) {
       if (!full) {
         full = true;
-        problems.add(
-            Problem.error(
-                    RunbookError.VALUE_OUT_OF_BOUNDS,
-                    into.sources().place(origin(first), "run"),
-                    "more than %d blocks are copied in, one inside the other"
-                        .formatted(MOST_COPIES))
-                .withHint("run a part of it as a runbook of its own"));
+        problems.error(
+            RunbookError.VALUE_OUT_OF_BOUNDS,
+            into.sources().place(origin(first), "run"),
+            "more than %d blocks are copied in, one inside the other".formatted(MOST_COPIES),
+            "run a part of it as a runbook of its own");
       }
     }
   }

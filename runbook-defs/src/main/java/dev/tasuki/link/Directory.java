@@ -3,7 +3,6 @@ package dev.tasuki.link;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.problem.Place;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import java.util.Collections;
@@ -54,15 +53,14 @@ public final class Directory {
     ParsedRunbook first = layer.putIfAbsent(id, file);
     if (first != null) {
       Place place = file.sources().place(file.definition(), file.kind().word());
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_REPEATED,
-                  place,
-                  first.kind() == file.kind()
-                      ? "the %s \"%s\" stands in two files".formatted(file.kind().word(), id)
-                      : "\"%s\" is a %s here and a %s in another file; \"run\" could mean both"
-                          .formatted(id, file.kind().word(), first.kind().word()))
-              .withHint("the other one is " + first.file()));
+      problems.error(
+          RunbookError.NAME_REPEATED,
+          place,
+          first.kind() == file.kind()
+              ? "the %s \"%s\" stands in two files".formatted(file.kind().word(), id)
+              : "\"%s\" is a %s here and a %s in another file; \"run\" could mean both"
+                  .formatted(id, file.kind().word(), first.kind().word()),
+          "the other one is " + first.file());
     }
   }
 

@@ -26,11 +26,6 @@ public final class Translations {
   private final SortedMap<String, SortedMap<String, SortedMap<String, String>>> texts =
       new TreeMap<>();
 
-  /** No translation of anything. */
-  public static Translations none() {
-    return new Translations();
-  }
-
   /**
    * These texts.
    *
@@ -113,26 +108,23 @@ public final class Translations {
     boolean fit = true;
     if (template.flaw().isPresent()) {
       TemplateText.Flaw flaw = template.flaw().get();
-      problems.add(
-          Problem.error(
-              RunbookError.TEMPLATE_INVALID, translated.placeOf(flaw.offset(), 2), flaw.message()));
+      problems.error(
+          RunbookError.TEMPLATE_INVALID, translated.placeOf(flaw.offset(), 2), flaw.message());
       return false;
     }
     for (TemplateText.Part part : template.parts()) {
       if (part instanceof TemplateText.Code code && !checked.contains(code.text().strip())) {
         fit = false;
-        problems.add(
-            Problem.error(
-                    RunbookError.TEMPLATE_INVALID,
-                    translated.placeOf(code.offset(), code.text().length()),
-                    "\"${%s}\" is not in the original text".formatted(code.text()))
-                .withHint(
-                    checked.isEmpty()
-                        ? "the original has no template"
-                        : "it has: "
-                            + checked.stream()
-                                .map(text -> "${" + text + "}")
-                                .collect(Collectors.joining(", "))));
+        problems.error(
+            RunbookError.TEMPLATE_INVALID,
+            translated.placeOf(code.offset(), code.text().length()),
+            "\"${%s}\" is not in the original text".formatted(code.text()),
+            checked.isEmpty()
+                ? "the original has no template"
+                : "it has: "
+                    + checked.stream()
+                        .map(text -> "${" + text + "}")
+                        .collect(Collectors.joining(", ")));
       }
     }
     return fit;

@@ -1,6 +1,5 @@
 package dev.tasuki.outline;
 
-import dev.tasuki.definition.BlockDefinition;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.OnFailure;
@@ -32,15 +31,8 @@ public final class Outline {
     return outline;
   }
 
-  public static Outline of(BlockDefinition block) {
-    return ofSteps(block.steps());
-  }
-
   public static Outline of(GuardDefinition guard) {
-    return ofSteps(guard.steps());
-  }
-
-  private static Outline ofSteps(List<Step> steps) {
+    List<Step> steps = guard.steps();
     Outline outline = new Outline();
     outline.list(outline.whole(steps, Cover.NONE), Slot.Kind.BODY, 0, steps, PhaseName.STEPS);
     return outline;

@@ -9,7 +9,6 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Undo;
 import dev.tasuki.definition.Until;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
@@ -106,12 +105,11 @@ final class ActionParser {
   private String within(MappingReader reader) {
     Optional<String> within = reader.text("within");
     if (reader.find("within").isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISSING,
-                  reader.keyPlace("until"),
-                  "\"until\" has no \"within\": how long it may take at most")
-              .withHint("add \"within: 15m\""));
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          reader.keyPlace("until"),
+          "\"until\" has no \"within\": how long it may take at most",
+          "add \"within: 15m\"");
     }
     return within.orElse("");
   }
@@ -140,12 +138,11 @@ final class ActionParser {
   }
 
   private Optional<Undo> wrong(YamlNode node) {
-    file.problems.add(
-        Problem.error(
-                RunbookError.VALUE_WRONG_KIND,
-                node.place(),
-                "\"undo\" is %s, expected a list of steps or { none: WHY }".formatted(node.kind()))
-            .withHint("where nothing can be taken back, write: undo: { none: Why not. }"));
+    file.problems.error(
+        RunbookError.VALUE_WRONG_KIND,
+        node.place(),
+        "\"undo\" is %s, expected a list of steps or { none: WHY }".formatted(node.kind()),
+        "where nothing can be taken back, write: undo: { none: Why not. }");
     return Optional.empty();
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Listing;
@@ -44,12 +43,11 @@ final class AskParser {
     }
     reader.done();
     if (written && who.isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.VALUE_OUT_OF_BOUNDS,
-                  reader.keyPlace("who"),
-                  "\"who\" names no group, so that nobody can answer")
-              .withHint("write one or more groups: who: [\"@sre-oncall\"]"));
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          reader.keyPlace("who"),
+          "\"who\" names no group, so that nobody can answer",
+          "write one or more groups: who: [\"@sre-oncall\"]");
     }
     return new Step.Ask(
         head, new Template(text), who, fields, checklist, within, onTimeout.orElse(OnTimeout.HOLD));

@@ -4,7 +4,6 @@ import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.GuardUse;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
@@ -89,16 +88,7 @@ final class CoverParser {
   }
 
   List<GuardUse> guards(MappingReader reader, String key) {
-    List<GuardUse> guards = new ArrayList<>();
-    for (YamlNode item : reader.list(key)) {
-      guard(item)
-          .ifPresent(
-              guard -> {
-                file.sources.put(guard, item);
-                guards.add(guard);
-              });
-    }
-    return guards;
+    return file.each(reader.list(key), this::guard);
   }
 
   private Optional<GuardUse> guard(YamlNode item) {
@@ -109,13 +99,12 @@ final class CoverParser {
       }
       case Mapping map when map.entries().size() == 1 -> withParameters(map.entries().getFirst());
       case Mapping map -> {
-        file.problems.add(
-            Problem.error(
-                    RunbookError.VALUE_WRONG_KIND,
-                    map.place(),
-                    "a guard is its id, or its id and parameters; this one has %d keys"
-                        .formatted(map.entries().size()))
-                .withHint("write one item per guard: - node-fleet: { atMost: 2 }"));
+        file.problems.error(
+            RunbookError.VALUE_WRONG_KIND,
+            map.place(),
+            "a guard is its id, or its id and parameters; this one has %d keys"
+                .formatted(map.entries().size()),
+            "write one item per guard: - node-fleet: { atMost: 2 }");
         yield Optional.empty();
       }
       case Listing list -> wrong(list);

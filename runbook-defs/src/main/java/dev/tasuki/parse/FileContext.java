@@ -1,15 +1,19 @@
 package dev.tasuki.parse;
 
 import dev.tasuki.problem.Place;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
+import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Scalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** What the parsers of one file share. */
 final class FileContext {
@@ -37,12 +41,11 @@ final class FileContext {
     Names.checkName(id, "the step's id", problems);
     Place first = ids.putIfAbsent(id.text(), id.place());
     if (first != null) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_REPEATED,
-                  id.place(),
-                  "the id \"" + id.text() + "\" is taken by another step")
-              .withHint("it stands in line " + first.line() + "; ids are unique in a file"));
+      problems.error(
+          RunbookError.NAME_REPEATED,
+          id.place(),
+          "the id \"" + id.text() + "\" is taken by another step",
+          "it stands in line " + first.line() + "; ids are unique in a file");
     }
   }
 
@@ -50,14 +53,12 @@ final class FileContext {
   void takeVariable(Scalar name) {
     Place first = variables.putIfAbsent(name.text(), name.place());
     if (first != null) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_REPEATED,
-                  name.place(),
-                  "the variable \"" + name.text() + "\" is set twice, and variables never change")
-              .withHint(
-                  "it is set in line %d; choose between values in one expression: when ? a : b"
-                      .formatted(first.line())));
+      problems.error(
+          RunbookError.NAME_REPEATED,
+          name.place(),
+          "the variable \"" + name.text() + "\" is set twice, and variables never change",
+          "it is set in line %d; choose between values in one expression: when ? a : b"
+              .formatted(first.line()));
     }
   }
 
@@ -65,8 +66,19 @@ final class FileContext {
   void misplaced(MappingReader reader, String key, String why) {
     reader
         .find(key)
-        .ifPresent(
-            value ->
-                problems.add(Problem.error(RunbookError.KEY_MISPLACED, reader.keyPlace(key), why)));
+        .ifPresent(value -> problems.error(RunbookError.KEY_MISPLACED, reader.keyPlace(key), why));
+  }
+
+  /** Reads each item, and notes where it stands; what cannot be read is left out. */
+  <T> List<T> each(List<YamlNode> items, Function<YamlNode, Optional<T>> read) {
+    List<T> parts = new ArrayList<>();
+    for (YamlNode item : items) {
+      Optional<T> part = read.apply(item);
+      if (part.isPresent()) {
+        sources.put(part.get(), item);
+        parts.add(part.get());
+      }
+    }
+    return parts;
   }
 }

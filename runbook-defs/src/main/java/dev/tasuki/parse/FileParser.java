@@ -49,12 +49,11 @@ public final class FileParser {
 
   private static void checkFirst(Mapping map, Entry key, Problems problems) {
     if (!map.entries().getFirst().name().equals(key.name())) {
-      problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISPLACED,
-                  key.key().place(),
-                  "\"%s\" says what the file is, and stands first".formatted(key.name()))
-              .withHint("move this line to the beginning of the file"));
+      problems.error(
+          RunbookError.KEY_MISPLACED,
+          key.key().place(),
+          "\"%s\" says what the file is, and stands first".formatted(key.name()),
+          "move this line to the beginning of the file");
     }
   }
 

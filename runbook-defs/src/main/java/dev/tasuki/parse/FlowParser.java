@@ -4,7 +4,6 @@ import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Entry;
@@ -32,10 +31,11 @@ final class FlowParser {
     List<Entry> entries = reader.entries("set");
     entries.forEach(entry -> file.takeVariable(entry.key()));
     if (entries.isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISSING, reader.keyPlace("set"), "the \"set\" names no value")
-              .withHint("write set: { name: expression }"));
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          reader.keyPlace("set"),
+          "the \"set\" names no value",
+          "write set: { name: expression }");
     }
     return new Step.Set(head, Values.expressions(file, entries, "the variable"));
   }

@@ -1,6 +1,5 @@
 package dev.tasuki.parse;
 
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Entry;
@@ -36,12 +35,11 @@ final class ForeignKeys {
     for (Entry entry : reader.unread()) {
       String instead = INSTEAD.get(entry.name());
       if (instead != null) {
-        file.problems.add(
-            Problem.error(
-                    RunbookError.KEY_UNKNOWN,
-                    entry.key().place(),
-                    "the step has no key \"%s\"".formatted(entry.name()))
-                .withHint(instead));
+        file.problems.error(
+            RunbookError.KEY_UNKNOWN,
+            entry.key().place(),
+            "the step has no key \"%s\"".formatted(entry.name()),
+            instead);
         reader.skip(entry.name());
       }
     }

@@ -4,7 +4,6 @@ import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
@@ -27,51 +26,29 @@ final class GroupParser {
     this.file = steps.file;
   }
 
-  /** How long a group may take, and what then. */
-  record Patience(Optional<Template> timeout, OnTimeout onTimeout) {}
-
-  static Patience patience(MappingReader reader, FileContext file) {
+  /** These steps, with the time and the cover that every kind of group may have. */
+  Step.Group around(Step.Head head, MappingReader reader, List<Step> inside) {
     Optional<Template> timeout = reader.text("timeout").map(Template::new);
     if (reader.find("timeout").isEmpty()) {
       file.misplaced(reader, "on-timeout", "\"on-timeout\" of a group needs its \"timeout\"");
     }
-    return new Patience(
-        timeout, reader.word("on-timeout", Words.ON_TIMEOUT).orElse(OnTimeout.HOLD));
+    OnTimeout late = reader.word("on-timeout", Words.ON_TIMEOUT).orElse(OnTimeout.HOLD);
+    return new Step.Group(head, inside, new CoverParser(steps).cover(reader), timeout, late);
   }
 
   Step group(Step.Head head, MappingReader reader) {
-    List<Step> inside = inside(head, reader, "steps", "the group has no steps");
-    Patience patience = patience(reader, file);
-    return new Step.Group(
-        head,
-        inside,
-        new CoverParser(steps).cover(reader),
-        patience.timeout(),
-        patience.onTimeout());
+    return around(head, reader, inside(head, reader, "steps", "the group has no steps"));
   }
 
   Step parallel(Step.Head head, MappingReader reader) {
     List<Step> inside = inside(head, reader, "parallel", "the \"parallel\" has no branches");
-    Patience patience = patience(reader, file);
-    return new Step.Parallel(
-        head,
-        inside,
-        new CoverParser(steps).cover(reader),
-        patience.timeout(),
-        patience.onTimeout());
+    Step.Group group = around(head, reader, inside);
+    return new Step.Parallel(head, inside, group.cover(), group.timeout(), group.onTimeout());
   }
 
   Optional<Step> loop(Step.Head head, MappingReader reader) {
     Optional<MappingReader> foreach = reader.mapping("foreach");
-    List<Step> inside = inside(head, reader, "steps", "the loop has no steps");
-    Patience patience = patience(reader, file);
-    Step.Group group =
-        new Step.Group(
-            head,
-            inside,
-            new CoverParser(steps).cover(reader),
-            patience.timeout(),
-            patience.onTimeout());
+    Step.Group group = around(head, reader, inside(head, reader, "steps", "the loop has no steps"));
     return foreach.flatMap(keys -> loop(group, keys));
   }
 
@@ -107,9 +84,11 @@ final class GroupParser {
   private List<Step> inside(Step.Head head, MappingReader reader, String key, String ifNone) {
     List<YamlNode> items = reader.list(key);
     if (items.isEmpty() && reader.find(key).map(Listing.class::isInstance).orElse(true)) {
-      file.problems.add(
-          Problem.error(RunbookError.KEY_MISSING, reader.keyPlace(key), ifNone)
-              .withHint("write a list: each step begins with \"- \" on a line of its own"));
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          reader.keyPlace(key),
+          ifNone,
+          "write a list: each step begins with \"- \" on a line of its own");
     }
     return steps.inside(head).steps(items);
   }

@@ -1,6 +1,5 @@
 package dev.tasuki.parse;
 
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.YamlNode.Scalar;
@@ -52,22 +51,20 @@ final class Names {
   /** Whether the name may be used in expressions; a problem if not. */
   static boolean checkName(Scalar name, String what, Problems problems) {
     if (RESERVED.contains(name.text())) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_INVALID,
-                  name.place(),
-                  "%s \"%s\" is a word of the language".formatted(what, name.text()))
-              .withHint("choose another name"));
+      problems.error(
+          RunbookError.NAME_INVALID,
+          name.place(),
+          "%s \"%s\" is a word of the language".formatted(what, name.text()),
+          "choose another name");
       return false;
     }
     if (!CAMEL.matcher(name.text()).matches()) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_INVALID,
-                  name.place(),
-                  "%s \"%s\" is no name; expected camelCase, at most 63 letters and digits"
-                      .formatted(what, name.text()))
-              .withHint("write \"" + camel(name.text()) + "\""));
+      problems.error(
+          RunbookError.NAME_INVALID,
+          name.place(),
+          "%s \"%s\" is no name; expected camelCase, at most 63 letters and digits"
+              .formatted(what, name.text()),
+          "write \"" + camel(name.text()) + "\"");
       return false;
     }
     return true;
@@ -93,12 +90,11 @@ final class Names {
   /** A problem if it is not written as the ids of files are. */
   static void checkId(Scalar id, String what, Problems problems) {
     if (!KEBAB.matcher(id.text()).matches() || id.text().length() > LONGEST_ID) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_INVALID,
-                  id.place(),
-                  "%s \"%s\" is not kebab-case of at most 63 characters".formatted(what, id.text()))
-              .withHint("write small letters, digits and single hyphens: \"node-replace\""));
+      problems.error(
+          RunbookError.NAME_INVALID,
+          id.place(),
+          "%s \"%s\" is not kebab-case of at most 63 characters".formatted(what, id.text()),
+          "write small letters, digits and single hyphens: \"node-replace\"");
     }
   }
 }

@@ -65,12 +65,11 @@ final class ParameterParser {
     }
     checkOf(reader, type.get(), of);
     if (optional && reader.find("default").isPresent()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISPLACED,
-                  reader.keyPlace("optional"),
-                  "the parameter %s has a default, so that it is never absent".formatted(name))
-              .withHint("remove \"optional\" or \"default\""));
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          reader.keyPlace("optional"),
+          "the parameter %s has a default, so that it is never absent".formatted(name),
+          "remove \"optional\" or \"default\"");
     }
     Parameter free =
         new Parameter(
@@ -86,37 +85,21 @@ final class ParameterParser {
             max.flatMap(node -> bound("max", type.get(), node)));
     List<Object> allowed = new ArrayList<>();
     choices.forEach(node -> value("a choice", free, node).ifPresent(allowed::add));
-    Parameter chosen = with(free, Optional.empty(), allowed);
+    Parameter chosen = free.withValues(Optional.empty(), allowed);
     return Optional.of(
-        with(chosen, preset.flatMap(node -> value("the default", chosen, node)), allowed));
-  }
-
-  private static Parameter with(Parameter p, Optional<Object> preset, List<Object> choices) {
-    return new Parameter(
-        p.name(),
-        p.type(),
-        p.of(),
-        p.description(),
-        p.optional(),
-        preset,
-        choices,
-        p.pattern(),
-        p.min(),
-        p.max());
+        chosen.withValues(preset.flatMap(node -> value("the default", chosen, node)), allowed));
   }
 
   private void checkOf(MappingReader reader, ParameterType type, Optional<ParameterType> of) {
     if (of.isPresent() && type != ParameterType.LIST) {
-      file.problems.add(
-          Problem.error(
-              RunbookError.KEY_MISPLACED,
-              reader.keyPlace("of"),
-              "\"of\" says what a list is made of, but the type is \"%s\"".formatted(type.word())));
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          reader.keyPlace("of"),
+          "\"of\" says what a list is made of, but the type is \"%s\"".formatted(type.word()));
     }
     if (of.filter(ParameterType.LIST::equals).isPresent()) {
-      file.problems.add(
-          Problem.error(
-              RunbookError.VALUE_OUT_OF_BOUNDS, reader.keyPlace("of"), "a list holds no lists"));
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS, reader.keyPlace("of"), "a list holds no lists");
     }
   }
 
@@ -128,12 +111,11 @@ final class ParameterParser {
               try {
                 return Optional.of(Pattern.compile(scalar.text()).pattern());
               } catch (PatternSyntaxException e) {
-                file.problems.add(
-                    Problem.error(
-                        RunbookError.VALUE_OUT_OF_BOUNDS,
-                        scalar.place(),
-                        "the pattern \"%s\" is no RE2: %s"
-                            .formatted(scalar.text(), e.getDescription())));
+                file.problems.error(
+                    RunbookError.VALUE_OUT_OF_BOUNDS,
+                    scalar.place(),
+                    "the pattern \"%s\" is no RE2: %s"
+                        .formatted(scalar.text(), e.getDescription()));
                 return Optional.empty();
               }
             });
@@ -157,14 +139,12 @@ final class ParameterParser {
 
   private Optional<Object> value(String what, Parameter parameter, YamlNode node) {
     if (node instanceof YamlNode.Scalar scalar && Values.isTemplate(scalar.text())) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.TEMPLATE_INVALID,
-                  node.place(),
-                  "%s is the template \"%s\", but it is known before a run begins"
-                      .formatted(what, scalar.text()))
-              .withHint(
-                  "only the fields of an \"ask\" take templates here, alone and not in a list"));
+      file.problems.error(
+          RunbookError.TEMPLATE_INVALID,
+          node.place(),
+          "%s is the template \"%s\", but it is known before a run begins"
+              .formatted(what, scalar.text()),
+          "only the fields of an \"ask\" take templates here, alone and not in a list");
       return Optional.empty();
     }
     return switch (ParameterReading.of(

@@ -9,7 +9,6 @@ import dev.tasuki.definition.Phase;
 import dev.tasuki.definition.PhaseName;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
@@ -109,24 +108,22 @@ final class PartParser {
   }
 
   private void noSteps() {
-    file.problems.add(
-        Problem.error(
-                RunbookError.KEY_MISSING,
-                top.keyPlace("steps"),
-                "the %s has no steps".formatted(kind.word()))
-            .withHint("write \"steps:\" and a list"));
+    file.problems.error(
+        RunbookError.KEY_MISSING,
+        top.keyPlace("steps"),
+        "the %s has no steps".formatted(kind.word()),
+        "write \"steps:\" and a list");
   }
 
   private void misplaced() {
     for (Entry entry : top.unread()) {
       if (OF_RUNBOOKS.contains(entry.name())) {
         top.skip(entry.name());
-        file.problems.add(
-            Problem.error(
-                    RunbookError.KEY_MISPLACED,
-                    entry.key().place(),
-                    "\"%s\" stands in a runbook, not in a %s".formatted(entry.name(), kind.word()))
-                .withHint(hint(entry.name())));
+        file.problems.error(
+            RunbookError.KEY_MISPLACED,
+            entry.key().place(),
+            "\"%s\" stands in a runbook, not in a %s".formatted(entry.name(), kind.word()),
+            hint(entry.name()));
       }
     }
     if (kind == FileKind.GUARD) {

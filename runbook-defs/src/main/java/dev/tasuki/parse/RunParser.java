@@ -3,7 +3,6 @@ package dev.tasuki.parse;
 import dev.tasuki.definition.ChildMode;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Scalar;
@@ -41,13 +40,12 @@ final class RunParser {
     if (!Values.isTemplate(id.text())) {
       Names.checkId(id, "the id", file.problems);
     } else if (mode.isEmpty() || mode.get() == ChildMode.EXECUTE) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.TEMPLATE_INVALID,
-                  id.place(),
-                  "which runbook \"%s\" is, is known only when it runs; nobody can have checked it"
-                      .formatted(id.text()))
-              .withHint("write its id, or add \"mode: propose\" (or \"diagnose\")"));
+      file.problems.error(
+          RunbookError.TEMPLATE_INVALID,
+          id.place(),
+          "which runbook \"%s\" is, is known only when it runs; nobody can have checked it"
+              .formatted(id.text()),
+          "write its id, or add \"mode: propose\" (or \"diagnose\")");
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.tasuki.definition.Phase;
 import dev.tasuki.definition.PhaseName;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Trigger;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
@@ -89,17 +88,11 @@ final class RunbookParser {
   }
 
   private List<Trigger> triggers() {
-    List<Trigger> triggers = new ArrayList<>();
-    for (YamlNode item : top.list("triggers")) {
-      MappingReader.of(item, "the trigger", file.problems)
-          .map(reader -> new TriggerParser(file).trigger(reader))
-          .ifPresent(
-              trigger -> {
-                file.sources.put(trigger, item);
-                triggers.add(trigger);
-              });
-    }
-    return triggers;
+    return file.each(
+        top.list("triggers"),
+        item ->
+            MappingReader.of(item, "the trigger", file.problems)
+                .map(reader -> new TriggerParser(file).trigger(reader)));
   }
 
   private List<Phase> body(StepParser steps) {
@@ -109,21 +102,22 @@ final class RunbookParser {
     }
     Optional<YamlNode> plain = top.find(PhaseName.STEPS.word());
     if (plain.isPresent() && !phases.isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISPLACED,
-                  top.keyPlace("steps"),
-                  "a body has either \"steps\" or phases, this one has both")
-              .withHint("move these steps into a phase"));
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          top.keyPlace("steps"),
+          "a body has either \"steps\" or phases, this one has both",
+          "move these steps into a phase");
     }
     if (plain.isPresent()) {
       phases.add(phase(PhaseName.STEPS, steps));
     }
     boolean written = phases.stream().anyMatch(phase -> !top.list(phase.name().word()).isEmpty());
     if (!written) {
-      file.problems.add(
-          Problem.error(RunbookError.KEY_MISSING, top.place(), "the runbook has no steps")
-              .withHint("write \"steps:\" or phases such as \"preflight:\" and \"act:\""));
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          top.place(),
+          "the runbook has no steps",
+          "write \"steps:\" or phases such as \"preflight:\" and \"act:\"");
     }
     return phases;
   }

@@ -41,25 +41,22 @@ final class ScheduleParser {
 
   private void missing(MappingReader reader, String key, String hint) {
     if (reader.find(key).isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISSING,
-                  reader.keyPlace("source"),
-                  "the schedule has no \"%s\"".formatted(key))
-              .withHint(hint));
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          reader.keyPlace("source"),
+          "the schedule has no \"%s\"".formatted(key),
+          hint);
     }
   }
 
   private void checkCron(Scalar cron) {
     String why = cron.text().length() > LONGEST ? "it is longer than 100 characters" : flaw(cron);
     if (!why.isEmpty()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.VALUE_OUT_OF_BOUNDS,
-                  cron.place(),
-                  "\"cron\" is \"%s\", which is no schedule: %s".formatted(cron.text(), why))
-              .withHint(
-                  "five fields: minute, hour, day of month, month, day of week (\"0 3 * * 1\")"));
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          cron.place(),
+          "\"cron\" is \"%s\", which is no schedule: %s".formatted(cron.text(), why),
+          "five fields: minute, hour, day of month, month, day of week (\"0 3 * * 1\")");
     }
   }
 

@@ -13,7 +13,6 @@ import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Entry;
 import dev.tasuki.yaml.YamlNode.Mapping;
 import dev.tasuki.yaml.YamlNode.Scalar;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,17 +37,11 @@ final class StepParser {
   }
 
   List<Step> steps(List<YamlNode> items) {
-    List<Step> steps = new ArrayList<>();
-    for (YamlNode item : items) {
-      MappingReader.of(item, "the step", file.problems)
-          .flatMap(reader -> step((Mapping) item, reader))
-          .ifPresent(
-              step -> {
-                file.sources.put(step, item);
-                steps.add(step);
-              });
-    }
-    return steps;
+    return file.each(
+        items,
+        item ->
+            MappingReader.of(item, "the step", file.problems)
+                .flatMap(reader -> step((Mapping) item, reader)));
   }
 
   private Optional<Step> step(Mapping node, MappingReader reader) {
@@ -88,12 +81,11 @@ final class StepParser {
   /** A guard is read again and again beside changes: it asks nobody, waits for nothing. */
   private void notInGuards(MappingReader reader, StepKind kind, Entry key) {
     if (!kind.inGuards()) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.KEY_MISPLACED,
-                  key.key().place(),
-                  "a guard has no \"%s\": it reads and asserts".formatted(kind.word()))
-              .withHint("a guard is made afresh before each disruptive step; keep it short"));
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          key.key().place(),
+          "a guard has no \"%s\": it reads and asserts".formatted(kind.word()),
+          "a guard is made afresh before each disruptive step; keep it short");
     }
     for (StepKey other : StepKey.values()) {
       if (!other.inGuards()) {

@@ -1,6 +1,5 @@
 package dev.tasuki.parse;
 
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
@@ -34,23 +33,19 @@ final class TextsParser {
     Scalar language = first.value() instanceof Scalar scalar ? scalar : first.key();
     boolean known = language.text().matches("[a-z]{2}");
     if (!known) {
-      problems.add(
-          Problem.error(
-                  RunbookError.VALUE_OUT_OF_BOUNDS,
-                  first.value().place(),
-                  "\"texts\" is %s, expected a language of two letters"
-                      .formatted(first.value().kind()))
-              .withHint("write \"texts: ja\" for Japanese"));
+      problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          first.value().place(),
+          "\"texts\" is %s, expected a language of two letters".formatted(first.value().kind()),
+          "write \"texts: ja\" for Japanese");
     }
     ParsedTexts parsed = new ParsedTexts(file, language, texts, keys);
     if (known && parsed.id().isEmpty()) {
-      problems.add(
-          Problem.error(
-                  RunbookError.NAME_INVALID,
-                  language.place(),
-                  "the file's name does not say whose texts in \"%s\" these are"
-                      .formatted(language.text()))
-              .withHint("name it ID.%s.yaml, after the runbook's id".formatted(language.text())));
+      problems.error(
+          RunbookError.NAME_INVALID,
+          language.place(),
+          "the file's name does not say whose texts in \"%s\" these are".formatted(language.text()),
+          "name it ID.%s.yaml, after the runbook's id".formatted(language.text()));
     }
     return parsed;
   }

@@ -2,7 +2,6 @@ package dev.tasuki.parse;
 
 import dev.tasuki.definition.Expression;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
@@ -61,12 +60,11 @@ final class Values {
 
   static void checkGroup(FileContext file, Scalar group, String what) {
     if (!group.text().matches("@[a-z0-9][-a-z0-9]*")) {
-      file.problems.add(
-          Problem.error(
-                  RunbookError.NAME_INVALID,
-                  group.place(),
-                  "%s \"%s\" is no group".formatted(what, group.text()))
-              .withHint("write a group in quotes: \"@platform-sre\""));
+      file.problems.error(
+          RunbookError.NAME_INVALID,
+          group.place(),
+          "%s \"%s\" is no group".formatted(what, group.text()),
+          "write a group in quotes: \"@platform-sre\"");
     }
   }
 

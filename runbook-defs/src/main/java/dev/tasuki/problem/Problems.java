@@ -17,6 +17,14 @@ public final class Problems {
     collected.add(problem);
   }
 
+  public void error(RunbookError code, Place place, String message) {
+    add(Problem.error(code, place, message));
+  }
+
+  public void error(RunbookError code, Place place, String message, String hint) {
+    add(Problem.error(code, place, message).withHint(hint));
+  }
+
   public void addAll(List<Problem> problems) {
     collected.addAll(problems);
   }

@@ -16,10 +16,9 @@ import static dev.tasuki.outline.Plan.undone;
 import static dev.tasuki.outline.Plan.when;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.definition.BlockDefinition;
+import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.Step;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,7 +186,7 @@ final class OutlineTest {
   }
 
   private static Outline outline(List<Step> steps) {
-    return Outline.of(new BlockDefinition("b", "B", List.of(), steps, new TreeMap<>()));
+    return Outline.of(new GuardDefinition("b", "B", List.of(), steps));
   }
 
   private static Spot spot(Outline outline, String name) {

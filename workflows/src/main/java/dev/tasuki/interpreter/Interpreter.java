@@ -154,10 +154,6 @@ public final class Interpreter {
     return step != null && step.state() == StepState.RUNNING;
   }
 
-  public RunState state() {
-    return views.state();
-  }
-
   /** Whether a decision may be counted. */
   public void check(DecisionRecord decision, Instant now) {
     gates.check(decision, now, false);

@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /** Ends a run: brings its steps to rest, has the stack unwound, and gives the last order. */
 final class RunEnd {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Guards guards;

@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /** Orders of people to pause or resume this run. */
 final class RunPause {
-
   private final Run run;
 
   RunPause(Run run) {

@@ -92,10 +92,8 @@ final class RunHandlers implements RunOperations {
       }
     }
     interpreter.note(
-        "A decision in the name of "
-            + body.person().name()
-            + ", sent while no worker answered, does not count: "
-            + why);
+        "A decision in the name of %s, sent while no worker answered, does not count: %s"
+            .formatted(body.person().name(), why));
     heard.accept(List.of());
   }
 
@@ -181,10 +179,8 @@ final class RunHandlers implements RunOperations {
       }
     }
     interpreter.note(
-        "An order to pause or resume, in the name of "
-            + order.body().person().name()
-            + ", does not count: "
-            + why);
+        "An order to pause or resume, in the name of %s, does not count: %s"
+            .formatted(order.body().person().name(), why));
     heard.accept(List.of());
   }
 

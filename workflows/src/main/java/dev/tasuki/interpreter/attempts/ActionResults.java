@@ -24,7 +24,6 @@ import java.util.TreeMap;
 
 /** What follows an answer: {@code keep}, {@code until} and evidence. */
 final class ActionResults {
-
   private final Run run;
 
   ActionResults(Run run) {
@@ -143,10 +142,9 @@ final class ActionResults {
       if (run.dryRun.begun()) {
         run.dryRun.waived(
             node,
-            "looked once; would wait "
-                + ValueText.of(run.duration(node, until.within()))
-                + " at most until "
-                + until.condition().text());
+            "looked once; would wait %s at most until %s"
+                .formatted(
+                    ValueText.of(run.duration(node, until.within())), until.condition().text()));
         return;
       }
       Object result = run.scope.results().of(node).orElseThrow();

@@ -27,7 +27,6 @@ import java.util.Optional;
 
 /** Leads an action step to its next attempt: inputs, second look, guards, time and locks. */
 final class Actions {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Guards guards;
@@ -51,7 +50,7 @@ final class Actions {
     run.begin(node);
     step.showRunning();
     try {
-      step.input = run.inputs(node, node.action());
+      step.input = run.inputs(node, node.action().with());
       if (run.tree.changes(node) && !node.aside() && !run.dryRun.on()) {
         if (outOfTime(node)) {
           return;

@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /** Runs action steps, and goes on with those that were interrupted or stood still. */
 public final class Attempts {
-
   private final Run run;
   private final Standstills standstills;
   private final Actions actions;

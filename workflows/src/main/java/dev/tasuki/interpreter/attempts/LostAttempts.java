@@ -22,7 +22,6 @@ import java.util.TreeMap;
 
 /** Once a lost attempt has settled: repeats it, probes, or asks people, as its action declares. */
 final class LostAttempts {
-
   private final Run run;
   private final Actions actions;
   private final ActionResults results;
@@ -183,8 +182,6 @@ final class LostAttempts {
   }
 
   void askWhatHappened(Node node, String because) {
-    String said = StepEnds.lastSaid(run.step(node));
-    run.ends.holdUnknown(
-        node, "Nobody knows whether " + run.label(node) + " happened: " + because + said);
+    run.ends.askWhatHappened(node, because + StepEnds.lastSaid(run.step(node)));
   }
 }

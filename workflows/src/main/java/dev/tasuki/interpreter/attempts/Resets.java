@@ -17,7 +17,6 @@ import java.util.Optional;
  * probe, or a person, has said what became of it. Approvals from before count no more.
  */
 final class Resets {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Locks locks;

@@ -132,10 +132,8 @@ final class Setbacks {
   /** A later attempt failed for good, and of an earlier one nobody knows what it did. */
   private void doubted(Node node, CallFailure failure) {
     String why =
-        "an earlier attempt was lost, and a later one failed: "
-            + failure.code().id()
-            + " "
-            + failure.message();
+        "an earlier attempt was lost, and a later one failed: %s %s"
+            .formatted(failure.code().id(), failure.message());
     if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
       lost.askWhatHappened(node, why);
     } else {

@@ -25,7 +25,6 @@ import java.util.Optional;
  * when they are told to. That a switch is on again is said by the hand, not here.
  */
 final class Standstills {
-
   private final Run run;
 
   Standstills(Run run) {

@@ -29,11 +29,8 @@ public final class Clicks {
     if (!workflowId.equals(run.start.body().workflowId())) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG,
-          "this is run \""
-              + run.start.body().workflowId()
-              + "\", not \""
-              + workflowId
-              + "\"; send it there");
+          "this is run \"%s\", not \"%s\"; send it there"
+              .formatted(run.start.body().workflowId(), workflowId));
     }
     if (!firstRunId.equals(run.reference.firstRunId())) {
       throw new RunbookException(

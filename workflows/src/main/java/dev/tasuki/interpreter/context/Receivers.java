@@ -15,7 +15,6 @@ import java.util.function.Consumer;
  * receiver, which the door of its package names in its constructor.
  */
 public final class Receivers {
-
   private final Run run;
   private final Map<Purpose, Receiver> receivers = new EnumMap<>(Purpose.class);
 

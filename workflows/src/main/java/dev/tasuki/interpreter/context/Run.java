@@ -207,12 +207,12 @@ public final class Run extends Outbox {
   // Expressions and words.
 
   /** Inputs rendered, with those that people changed; absent optionals left out. */
-  public SortedMap<String, Object> inputs(Node node, Step.Action action) {
+  public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
     if (node.role == Node.Role.INVERSE) {
       return tree.inverse(node).inputs(step(node.origin.orElseThrow()).input);
     }
     SortedMap<String, Object> changed = step(node).changed();
-    SortedMap<String, Object> written = new TreeMap<>(action.with());
+    SortedMap<String, Object> written = new TreeMap<>(with);
     written.keySet().removeAll(changed.keySet());
     SortedMap<String, Object> input = scope.render(node, written);
     input.putAll(changed);

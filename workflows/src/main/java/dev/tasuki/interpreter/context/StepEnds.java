@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /** How steps fail, are held, or come to rest. */
 public final class StepEnds {
-
   private final Run run;
   private final WaysOn ways;
 
@@ -139,5 +138,9 @@ public final class StepEnds {
 
   public void holdUnknown(Node node, String why) {
     hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
+  }
+
+  public void askWhatHappened(Node node, String because) {
+    holdUnknown(node, "Nobody knows whether " + run.label(node) + " happened: " + because);
   }
 }

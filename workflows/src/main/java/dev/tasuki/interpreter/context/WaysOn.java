@@ -10,7 +10,6 @@ import java.util.List;
 
 /** Which ways on a held step has. */
 final class WaysOn {
-
   private final Run run;
 
   WaysOn(Run run) {

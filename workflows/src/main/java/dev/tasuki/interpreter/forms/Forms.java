@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 
 /** Opens forms, and checks and takes what people answer. */
 public final class Forms {
-
   private final Run run;
   private final AskSteps asks;
   private final Tasks tasks;
@@ -77,30 +76,22 @@ public final class Forms {
         || form.expires.map(e -> !now.isBefore(e)).orElse(false)) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED,
-          "the form at \""
-              + answer.step()
-              + "\" is "
-              + form.by.map(by -> "answered by " + by).orElse("closed")
-              + "; open forms: "
-              + open());
+          "the form at \"%s\" is %s; open forms: %s"
+              .formatted(
+                  answer.step(), form.by.map(by -> "answered by " + by).orElse("closed"), open()));
     }
     if (answer.revision() != form.revision) {
       throw new RunbookException(
           RunbookError.QUESTION_CHANGED,
-          "the answer is for revision "
-              + answer.revision()
-              + " of this form; open is revision "
-              + form.revision
-              + "; look at it again");
+          "the answer is for revision %s of this form; open is revision %s; look at it again"
+              .formatted(answer.revision(), form.revision));
     }
     List<String> who = AskSteps.who(run, run.tree.node(answer.step()));
     if (!Quorum.inAny(answer.person(), who)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\""
-              + answer.person().name()
-              + "\" is in none of the groups that may answer: "
-              + String.join(", ", who));
+          "\"%s\" is in none of the groups that may answer: %s"
+              .formatted(answer.person().name(), String.join(", ", who)));
     }
     checkFields(form, answer);
   }

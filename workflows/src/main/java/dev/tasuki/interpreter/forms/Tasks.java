@@ -117,7 +117,7 @@ final class Tasks {
             + " said in time that it is done, and somebody may have begun";
     forms.close(node);
     if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
-      asked(node, why);
+      run.ends.askWhatHappened(node, why);
     } else {
       run.ends.fail(node, RunbookError.OUTCOME_UNKNOWN, why, StepState.UNKNOWN);
     }
@@ -126,10 +126,6 @@ final class Tasks {
   /** The run is on its way out while somebody may be at it: whether it was done is asked first. */
   void stopped(Node node) {
     forms.close(node);
-    asked(node, "it was asked for, and nobody has said whether it was done");
-  }
-
-  private void asked(Node node, String why) {
-    run.ends.holdUnknown(node, "Nobody knows whether " + run.label(node) + " happened: " + why);
+    run.ends.askWhatHappened(node, "it was asked for, and nobody has said whether it was done");
   }
 }

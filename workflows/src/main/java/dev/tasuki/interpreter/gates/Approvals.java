@@ -5,7 +5,6 @@ import dev.tasuki.attempt.GateQuestion;
 import dev.tasuki.attempt.GateStep;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
@@ -24,7 +23,6 @@ import java.util.TreeMap;
 
 /** What an approval is about, and whether it still covers what would run. */
 final class Approvals {
-
   private final Run run;
   private final StepsAhead ahead;
   private final Asides asides;
@@ -49,7 +47,7 @@ final class Approvals {
   }
 
   GateMemory.Part plan(Node gate, Node node, Step.Action action) {
-    SortedMap<String, Object> known = new TreeMap<>();
+
     SortedMap<String, String> deferred = new TreeMap<>();
     SortedMap<String, Object> shown = new TreeMap<>();
     SortedMap<String, Object> ready = new TreeMap<>();
@@ -65,8 +63,7 @@ final class Approvals {
             ready.put(name, tree);
           }
         });
-    known.putAll(
-        run.inputs(node, new ActionBuilder(action.head(), action.action()).with(ready).build()));
+    SortedMap<String, Object> known = run.inputs(node, ready);
     shown.putAll(known);
     return new GateMemory.Part(
         node.path,
@@ -139,22 +136,18 @@ final class Approvals {
   }
 
   static List<String> lines(GateMemory.Aside aside) {
-    List<String> lines = new ArrayList<>();
-    aside.input().forEach((k, v) -> lines.add(line(aside.path(), k, v)));
-    aside.deferred().forEach((k, v) -> lines.add(line(aside.path(), k, v)));
-    return lines;
+    return lines(aside.path(), List.of(aside.input(), aside.deferred()));
   }
 
   static List<String> lines(GateMemory.Part part) {
-    List<String> lines = new ArrayList<>();
-    part.input().forEach((k, v) -> lines.add(line(part.path(), k, v)));
-    part.deferred().forEach((k, v) -> lines.add(line(part.path(), k, v)));
-    part.facts().forEach((k, v) -> lines.add(line(part.path(), k, v)));
-    return lines;
+    return lines(part.path(), List.of(part.input(), part.deferred(), part.facts()));
   }
 
-  private static String line(String path, String name, Object value) {
-    return path + " " + name + " = " + Run.cut(Json.write(value), 200);
+  private static List<String> lines(String path, List<SortedMap<String, ?>> values) {
+    return values.stream()
+        .flatMap(named -> named.entrySet().stream())
+        .map(one -> path + " " + one.getKey() + " = " + Run.cut(Json.write(one.getValue()), 200))
+        .toList();
   }
 
   /** Why the approval does not cover this step as it stands now; nothing if it does. */

@@ -75,10 +75,8 @@ final class GateDecisions {
     if (!Quorum.mayDecide(gate.policy.orElseThrow(), person)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\""
-              + person.name()
-              + "\" is in none of the groups that may decide: "
-              + ValueText.approvers(gate.policy.get().approvals()));
+          "\"%s\" is in none of the groups that may decide: %s"
+              .formatted(person.name(), ValueText.approvers(gate.policy.get().approvals())));
     }
     if (gate.decisions.stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
       throw new RunbookException(
@@ -129,11 +127,8 @@ final class GateDecisions {
             : "the decision is about another question than the one that is open";
     return new RunbookException(
         RunbookError.QUESTION_CHANGED,
-        what
-            + "; open is revision "
-            + gate.revision
-            + "; look at it again and decide anew"
-            + (lines.isEmpty() ? "" : "\n" + lines));
+        "%s; open is revision %s; look at it again and decide anew%s"
+            .formatted(what, gate.revision, lines.isEmpty() ? "" : "\n" + lines));
   }
 
   private String closed(String path, GateMemory gate) {

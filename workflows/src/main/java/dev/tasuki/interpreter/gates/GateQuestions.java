@@ -28,7 +28,6 @@ import java.util.SortedMap;
 
 /** Prepares the questions of gates, opens them and closes them. */
 final class GateQuestions {
-
   private final Run run;
   private final Guards guards;
   private final Approvals approvals;

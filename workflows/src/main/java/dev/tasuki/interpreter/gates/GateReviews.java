@@ -21,7 +21,6 @@ import java.util.Optional;
  * is paged and reviews it afterwards.
  */
 final class GateReviews {
-
   private final Run run;
   private final GateTimers timers;
 
@@ -88,10 +87,8 @@ final class GateReviews {
   void contained(Node node) {
     ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
     run.note(
-        node.path
-            + " began without an approval, as policy says of containments; "
-            + rule.review()
-            + " reviews it");
+        "%s began without an approval, as policy says of containments; %s reviews it"
+            .formatted(node.path, rule.review()));
     timers.page(node, "contain-first", List.of(rule.review()), "Begun without an approval");
     review(
         node,
@@ -140,9 +137,7 @@ final class GateReviews {
   /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
   void reviewFailed(Node node, CallFailure failure) {
     run.note(
-        "The review of the break-glass at "
-            + node.path
-            + " could not be asked for, so ask for it by hand: "
-            + failure.message());
+        "The review of the break-glass at %s could not be asked for, so ask for it by hand: %s"
+            .formatted(node.path, failure.message()));
   }
 }

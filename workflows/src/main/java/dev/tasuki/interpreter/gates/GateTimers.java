@@ -16,7 +16,6 @@ import java.util.Optional;
  * behind the approvers are paged and get as much time again; then it is given up.
  */
 final class GateTimers {
-
   private final Run run;
 
   GateTimers(Run run) {
@@ -88,16 +87,13 @@ final class GateTimers {
             run.reference.firstRunId() + ":" + node.path + ":" + gate.revision + ":" + why,
             groups,
             Run.cut(
-                words
-                    + ": "
-                    + gate.ask
-                    + " ("
-                    + run.runbook.definition().title()
-                    + ", "
-                    + run.target(node).name()
-                    + ", run "
-                    + run.reference.workflowId()
-                    + ")",
+                "%s: %s (%s, %s, run %s)"
+                    .formatted(
+                        words,
+                        gate.ask,
+                        run.runbook.definition().title(),
+                        run.target(node).name(),
+                        run.reference.workflowId()),
                 1000)),
         "pages " + String.join(", ", groups));
   }

@@ -24,7 +24,6 @@ import java.util.Optional;
 
 /** Asks people, counts what they say, and sees that what runs is what they approved. */
 public final class Gatekeeper {
-
   private final Run run;
   private final Approvals approvals;
   private final GateQuestions questions;

@@ -16,7 +16,6 @@ import java.util.SortedSet;
 
 /** What is known, when a gate is asked, of the steps inside it that have not run. */
 final class StepsAhead {
-
   private final Run run;
 
   StepsAhead(Run run) {

@@ -23,7 +23,6 @@ import java.util.Optional;
  * time does so, up to its first attempt; between runs the lock sees to it.
  */
 public final class Guards {
-
   private final Run run;
   private final Premise premise;
 

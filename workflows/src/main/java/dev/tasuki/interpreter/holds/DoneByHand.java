@@ -21,7 +21,6 @@ import java.util.TreeMap;
 
 /** Takes the word of a person that a held step's work is done. */
 final class DoneByHand {
-
   private final Run run;
   private final HeldInputs heldInputs;
   private final Unwinder unwinder;
@@ -37,10 +36,8 @@ final class DoneByHand {
     if (command.proof().length() > CommandRecord.LONGEST_PROOF) {
       throw new RunbookException(
           RunbookError.PROOF_MISSING,
-          "the proof has "
-              + command.proof().length()
-              + " characters; name where it can be seen in at most "
-              + CommandRecord.LONGEST_PROOF);
+          "the proof has %s characters; name where it can be seen in at most %s"
+              .formatted(command.proof().length(), CommandRecord.LONGEST_PROOF));
     }
     if (HeldInputs.proofNeeded(hold) && command.proof().isBlank()) {
       throw new RunbookException(

@@ -16,7 +16,6 @@ import java.util.TreeSet;
 
 /** What a person may change in a held step, or has to fill in for it. */
 final class HeldInputs {
-
   private final Run run;
 
   HeldInputs(Run run) {

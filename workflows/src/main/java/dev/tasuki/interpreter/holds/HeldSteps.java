@@ -31,7 +31,6 @@ import java.util.TreeMap;
 
 /** Where people's orders about held steps come in: checked first, then carried out. */
 public final class HeldSteps {
-
   private final Run run;
   private final Attempts attempts;
   private final HeldInputs heldInputs;
@@ -92,23 +91,17 @@ public final class HeldSteps {
     if (hold.get().revision() != command.revision()) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
-          "\""
-              + command.step()
-              + "\" has been held anew since (revision "
-              + hold.get().revision()
-              + ", not "
-              + command.revision()
-              + "); look at it again");
+          "\"%s\" has been held anew since (revision %s, not %s); look at it again"
+              .formatted(command.step(), hold.get().revision(), command.revision()));
     }
     if (!hold.get().ways().contains(command.wayOn())) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
-          "\""
-              + command.step()
-              + "\" does not offer "
-              + command.wayOn().word()
-              + "; it offers "
-              + String.join(", ", hold.get().ways().stream().map(WayOn::word).toList()));
+          "\"%s\" does not offer %s; it offers %s"
+              .formatted(
+                  command.step(),
+                  command.wayOn().word(),
+                  String.join(", ", hold.get().ways().stream().map(WayOn::word).toList())));
     }
     if (command.wayOn() == WayOn.PASS) {
       checkPass(command, run.step(run.tree.node(command.step())));

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tries held steps again, as they were or with other inputs. */
 final class Retries {
-
   private final Run run;
   private final HeldInputs heldInputs;
   private final Gatekeeper gates;
@@ -92,13 +91,9 @@ final class Retries {
     step.change(order, step.began && run.tree.changes(node));
     run.memory.changers.add(command.person().name());
     run.note(
-        command.person().name()
-            + " changed inputs of "
-            + node.path
-            + " at "
-            + command.at()
-            + ": "
-            + ValueText.of(command.fields()));
+        "%s changed inputs of %s at %s: %s"
+            .formatted(
+                command.person().name(), node.path, command.at(), ValueText.of(command.fields())));
     fresh(node, step);
   }
 

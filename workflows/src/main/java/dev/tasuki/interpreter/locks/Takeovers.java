@@ -19,7 +19,6 @@ import java.util.Optional;
  * it waits, so that nothing of it can be under way when another run has the lock.
  */
 final class Takeovers {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Locks locks;
@@ -90,12 +89,8 @@ final class Takeovers {
   /** What was asked, or approved, under the lock counts no more. */
   void carryOut(TakeRecord take) {
     String by =
-        "The lock "
-            + take.key()
-            + " was taken by "
-            + take.person().name()
-            + ": "
-            + Run.cut(take.reason(), 200);
+        "The lock %s was taken by %s: %s"
+            .formatted(take.key(), take.person().name(), Run.cut(take.reason(), 200));
     Node owner =
         run.tree.node(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow().owner);
     locks.forget(take.key());

@@ -1,7 +1,5 @@
 package dev.tasuki.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.definition.Parameter;
@@ -14,10 +12,7 @@ import java.util.TreeMap;
 
 /** What the run remembers of one form. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonAutoDetect(
-    fieldVisibility = Visibility.ANY,
-    getterVisibility = Visibility.NONE,
-    isGetterVisibility = Visibility.NONE)
+@JsonFields
 public final class FormMemory {
   public enum State {
     @JsonProperty("open")

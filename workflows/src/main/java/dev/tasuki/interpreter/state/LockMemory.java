@@ -1,17 +1,12 @@
 package dev.tasuki.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.Optional;
 
 /** What the run remembers of one lock that it has or wants. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonAutoDetect(
-    fieldVisibility = Visibility.ANY,
-    getterVisibility = Visibility.NONE,
-    isGetterVisibility = Visibility.NONE)
+@JsonFields
 public final class LockMemory {
   /** Path of the step that names it; empty for the whole body. */
   public String owner = "";

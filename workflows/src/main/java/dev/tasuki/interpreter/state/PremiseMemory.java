@@ -1,7 +1,5 @@
 package dev.tasuki.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
@@ -10,10 +8,7 @@ import java.util.Optional;
 
 /** What the run remembers of the readings of its premise. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonAutoDetect(
-    fieldVisibility = Visibility.ANY,
-    getterVisibility = Visibility.NONE,
-    isGetterVisibility = Visibility.NONE)
+@JsonFields
 public final class PremiseMemory {
   /** How often a new reading was asked for. */
   public int asked;

@@ -5,55 +5,66 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /** What a pending call or timer is for, and so who goes on when it comes back. */
 public enum Purpose {
   @JsonProperty("attempt")
-  ATTEMPT,
+  ATTEMPT(Meanwhile.WORKS),
   @JsonProperty("look")
-  LOOK,
+  LOOK(Meanwhile.WORKS),
   @JsonProperty("probe")
-  PROBE,
+  PROBE(Meanwhile.WORKS),
   @JsonProperty("gate-look")
-  GATE_LOOK,
+  GATE_LOOK(Meanwhile.WORKS),
   @JsonProperty("gate-policy")
-  GATE_POLICY,
+  GATE_POLICY(Meanwhile.WORKS),
   @JsonProperty("backoff")
-  BACKOFF,
+  BACKOFF(Meanwhile.WORKS),
   @JsonProperty("between-tries")
-  BETWEEN_TRIES,
+  BETWEEN_TRIES(Meanwhile.WORKS),
   @JsonProperty("settle")
-  SETTLE,
+  SETTLE(Meanwhile.WORKS),
   @JsonProperty("own-probe")
-  OWN_PROBE,
+  OWN_PROBE(Meanwhile.WORKS),
   @JsonProperty("evidence")
-  EVIDENCE,
+  EVIDENCE(Meanwhile.WORKS),
   @JsonProperty("place")
-  PLACE,
+  PLACE(Meanwhile.WORKS),
   @JsonProperty("gate-place")
-  GATE_PLACE,
+  GATE_PLACE(Meanwhile.WORKS),
   @JsonProperty("lock")
-  LOCK,
+  LOCK(Meanwhile.WORKS),
   @JsonProperty("lock-late")
-  LOCK_LATE,
+  LOCK_LATE(Meanwhile.WAITS),
   @JsonProperty("child")
-  CHILD,
+  CHILD(Meanwhile.WORKS),
   @JsonProperty("freeze-ends")
-  FREEZE_ENDS,
+  FREEZE_ENDS(Meanwhile.WAITS),
   @JsonProperty("switches")
-  SWITCHES,
+  SWITCHES(Meanwhile.WAITS),
   @JsonProperty("wait")
-  WAIT,
+  WAIT(Meanwhile.WAITS),
   @JsonProperty("gate-expires")
-  GATE_EXPIRES,
+  GATE_EXPIRES(Meanwhile.WAITS),
   @JsonProperty("gate-reminder")
-  GATE_REMINDER,
+  GATE_REMINDER(Meanwhile.WAITS),
   @JsonProperty("page")
-  PAGE,
+  PAGE(Meanwhile.WAITS),
   @JsonProperty("review")
-  REVIEW,
+  REVIEW(Meanwhile.WAITS),
   @JsonProperty("canceller")
-  CANCELLER,
+  CANCELLER(Meanwhile.WAITS),
   @JsonProperty("form-expires")
-  FORM_EXPIRES,
+  FORM_EXPIRES(Meanwhile.WAITS),
   @JsonProperty("group-late")
-  GROUP_LATE;
+  GROUP_LATE(Meanwhile.WAITS);
+
+  private enum Meanwhile {
+    WORKS,
+    WAITS
+  }
+
+  private final Meanwhile meanwhile;
+
+  Purpose(Meanwhile meanwhile) {
+    this.meanwhile = meanwhile;
+  }
 
   /** Whether the run does not end before it. */
   public boolean outlives() {
@@ -62,34 +73,6 @@ public enum Purpose {
 
   /** Whether the run works meanwhile; otherwise it waits for a time, or for people. */
   public boolean works() {
-    return switch (this) {
-      case ATTEMPT,
-          LOOK,
-          PROBE,
-          OWN_PROBE,
-          EVIDENCE,
-          PLACE,
-          GATE_PLACE,
-          LOCK,
-          CHILD,
-          GATE_LOOK,
-          GATE_POLICY,
-          BACKOFF,
-          BETWEEN_TRIES,
-          SETTLE ->
-          true;
-      case WAIT,
-          LOCK_LATE,
-          GATE_EXPIRES,
-          GATE_REMINDER,
-          PAGE,
-          REVIEW,
-          CANCELLER,
-          FORM_EXPIRES,
-          SWITCHES,
-          FREEZE_ENDS,
-          GROUP_LATE ->
-          false;
-    };
+    return meanwhile == Meanwhile.WORKS;
   }
 }

@@ -1,7 +1,5 @@
 package dev.tasuki.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -19,10 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Everything that a run remembers; data only, so that it can be carried on elsewhere as JSON. */
-@JsonAutoDetect(
-    fieldVisibility = Visibility.ANY,
-    getterVisibility = Visibility.NONE,
-    isGetterVisibility = Visibility.NONE)
+@JsonFields
 public final class RunMemory {
   /** What the machine's rules were when the run began; rules that change branch on it. */
   public int semantics;
@@ -130,10 +125,7 @@ public final class RunMemory {
       String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {}
 
   /** One entry of the stack. */
-  @JsonAutoDetect(
-      fieldVisibility = Visibility.ANY,
-      getterVisibility = Visibility.NONE,
-      isGetterVisibility = Visibility.NONE)
+  @JsonFields
   public static final class Undoable {
     public enum Kind {
       @JsonProperty("undo")

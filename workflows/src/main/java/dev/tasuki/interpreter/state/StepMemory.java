@@ -1,7 +1,5 @@
 package dev.tasuki.interpreter.state;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.attempt.Standstill;
 import dev.tasuki.catalogue.Fidelity;
@@ -23,10 +21,7 @@ import java.util.TreeSet;
 
 /** What the run remembers of one step. Only the methods here change its phase and state. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonAutoDetect(
-    fieldVisibility = Visibility.ANY,
-    getterVisibility = Visibility.NONE,
-    isGetterVisibility = Visibility.NONE)
+@JsonFields
 public final class StepMemory {
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();

@@ -21,7 +21,6 @@ import java.util.Optional;
 
 /** Takes back what was done, last first; what cannot be taken back becomes a debt. */
 public final class Unwinder {
-
   private final Run run;
   private final Locks locks;
   private final Walk walk;

@@ -51,7 +51,7 @@ public final class RunViews {
     this.steps = new StepViews(run);
   }
 
-  public RunState state() {
+  private RunState state() {
     RunMemory memory = run.memory;
     if (memory.outcome.isPresent()) {
       return memory.outcome.get();
@@ -223,13 +223,8 @@ public final class RunViews {
     }
     if (!open.questions().isEmpty()) {
       RunView.Question first = open.questions().getFirst();
-      return "waits for "
-          + ValueText.approvers(first.approvals())
-          + " to answer: "
-          + first.ask()
-          + " (until "
-          + first.expires()
-          + ")";
+      return "waits for %s to answer: %s (until %s)"
+          .formatted(ValueText.approvers(first.approvals()), first.ask(), first.expires());
     }
     if (!open.forms().isEmpty()) {
       RunView.Form first = open.forms().getFirst();

@@ -12,7 +12,6 @@ import java.util.SortedMap;
 
 /** Building blocks: parameters on the way in, outputs on the way out. */
 final class Blocks {
-
   private final Run run;
 
   Blocks(Run run) {

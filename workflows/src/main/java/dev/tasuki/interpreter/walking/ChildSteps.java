@@ -33,7 +33,6 @@ import java.util.TreeMap;
  * asked to say that it was taken back by hand.
  */
 final class ChildSteps {
-
   private final Run run;
 
   ChildSteps(Run run) {

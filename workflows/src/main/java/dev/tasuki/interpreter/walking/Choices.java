@@ -11,7 +11,6 @@ import java.util.List;
 
 /** Takes the first case that holds. */
 final class Choices {
-
   private final Run run;
   private final StepLists lists;
 

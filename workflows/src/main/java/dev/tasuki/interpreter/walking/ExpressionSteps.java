@@ -17,7 +17,6 @@ import java.util.SortedMap;
 
 /** The steps that only evaluate expressions: {@code set}, {@code assert}, {@code finish}. */
 final class ExpressionSteps {
-
   private final Run run;
 
   ExpressionSteps(Run run) {

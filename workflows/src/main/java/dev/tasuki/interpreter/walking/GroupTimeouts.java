@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /** The time of groups, loops, parallels and choices as a whole. */
 final class GroupTimeouts {
-
   private final Run run;
   private final Stopping stopping;
 

@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /** Steps for each item of a list: so many at once, and none more after too many went wrong. */
 final class Loops {
-
   private final Run run;
   private final StepLists lists;
 

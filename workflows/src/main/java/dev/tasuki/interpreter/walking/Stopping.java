@@ -21,7 +21,6 @@ import java.util.Optional;
  * is under way is awaited, and where a person or a group's time wants it, it is asked to stop.
  */
 final class Stopping {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Forms forms;

@@ -27,7 +27,6 @@ import java.util.Optional;
 
 /** Leads every step through its life; what a kind of step does is for the class of its kind. */
 public final class Walker implements Walk {
-
   private final Run run;
   private final Gatekeeper gates;
   private final Guards guards;
