@@ -12,7 +12,7 @@ final class Assignable {
       return true;
     }
     return switch (type) {
-      case ValueType.Dyn _ -> !Secrets.in(given);
+      case ValueType.Dyn _ -> !SecretTypes.in(given);
       case ValueType.Real _ -> given instanceof ValueType.Real || given instanceof ValueType.Int;
       case ValueType.Listing list ->
           given instanceof ValueType.Listing other && to(other.of(), list.of());

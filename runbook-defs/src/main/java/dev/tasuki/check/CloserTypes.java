@@ -63,11 +63,11 @@ final class CloserTypes {
   private static final String CUSTOM_LIST = "kubernetes.ListOfCustom";
   private static final int MOST_DEFINITIONS = 50;
 
-  private final Program program;
+  private final TypedDefinition program;
   private final IdentityHashMap<Expression, Optional<ValueType>> defined = new IdentityHashMap<>();
   private int open;
 
-  CloserTypes(Program program) {
+  CloserTypes(TypedDefinition program) {
     this.program = program;
   }
 

@@ -18,24 +18,25 @@ import java.util.SortedSet;
 final class Dependence {
   private record Seen(Spot reader, Reference reference) {}
 
-  private final Program program;
+  private final TypedDefinition program;
   private final Spot inside;
   private final boolean items;
   private final Set<Seen> seen = new HashSet<>();
 
-  private Dependence(Program program, Spot inside, boolean items) {
+  private Dependence(TypedDefinition program, Spot inside, boolean items) {
     this.program = program;
     this.inside = inside;
     this.items = items;
   }
 
   /** The step inside {@code around} after which a value of {@code reader} is first known. */
-  static Optional<Spot> onSteps(Program program, Object jsonTree, Spot reader, Spot around) {
+  static Optional<Spot> onSteps(
+      TypedDefinition program, Object jsonTree, Spot reader, Spot around) {
     return new Dependence(program, around, false).of(References.ofTemplates(jsonTree), reader);
   }
 
   /** Whether a value is another one for each turn of a loop. */
-  static boolean onTurns(Program program, Object jsonTree, Spot reader, Spot loop) {
+  static boolean onTurns(TypedDefinition program, Object jsonTree, Spot reader, Spot loop) {
     return new Dependence(program, loop, true)
         .of(References.ofTemplates(jsonTree), reader)
         .isPresent();

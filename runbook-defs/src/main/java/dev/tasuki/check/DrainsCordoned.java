@@ -24,7 +24,7 @@ final class DrainsCordoned implements Rule {
       if (node.step() instanceof Step.Action action
           && action.action().equals(DRAIN)
           && subject.body().stream()
-              .filter(spot -> Order.follows(node, spot))
+              .filter(spot -> StepOrder.follows(node, spot))
               .noneMatch(spot -> cordons(subject, spot.step(), action))
           // Who reads whether the node is cordoned has it done elsewhere.
           && !subject.answersRead().anywhere("unschedulable")) {

@@ -14,9 +14,9 @@ final class EvidenceBeforeIrreversible implements Rule {
     List<Spot> sealing = subject.body().stream().filter(EvidenceBeforeIrreversible::seals).toList();
     for (Spot node : subject.outline().spots()) {
       if (subject.risks(node.step(), Risk.IRREVERSIBLE)
-          && sealing.stream().noneMatch(spot -> Order.surelyBefore(spot, node))) {
+          && sealing.stream().noneMatch(spot -> StepOrder.surelyBefore(spot, node))) {
         Optional<Spot> unsure =
-            sealing.stream().filter(spot -> Order.follows(node, spot)).findFirst();
+            sealing.stream().filter(spot -> StepOrder.follows(node, spot)).findFirst();
         subject.error(
             RunbookError.EVIDENCE_MISSING,
             subject.sources().place(node.step(), "action"),

@@ -69,7 +69,7 @@ final class ExpressionCheck {
   /** The scalar is CEL and nothing else, of any type; no secret. */
   Optional<ValueType> value(String key) {
     Optional<ValueType> type = expression(key, false);
-    if (type.isPresent() && Secrets.in(type.get())) {
+    if (type.isPresent() && SecretTypes.in(type.get())) {
       exposed(0, scalar.text().length());
       return Optional.empty();
     }
@@ -124,7 +124,7 @@ final class ExpressionCheck {
   }
 
   private boolean text(TemplateText.Code code, ValueType type) {
-    if (Secrets.in(type)) {
+    if (SecretTypes.in(type)) {
       exposed(code.offset(), code.text().length());
       return false;
     }

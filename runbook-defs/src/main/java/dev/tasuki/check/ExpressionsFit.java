@@ -32,7 +32,7 @@ final class ExpressionsFit implements Rule {
 
   private record OneStep(Subject subject, Spot node) {
     void check() {
-      Scopes scopes = subject.scopes();
+      StepScopes scopes = subject.scopes();
       Scope scope = scopes.of(node);
       Part part = new Part(subject, node.step());
       part.condition(scope, "when");
@@ -85,7 +85,7 @@ final class ExpressionsFit implements Rule {
     }
 
     private void action(Part part, Step.Action action, Scope scope) {
-      Scopes scopes = subject.scopes();
+      StepScopes scopes = subject.scopes();
       Scope whole = scopes.ofResult(node, scopes.outputs().answer(action));
       action.keep().keySet().forEach(name -> part.value(whole, "keep", name));
       Scope repeated = scopes.ofResult(node, scopes.outputs().repeated(node));

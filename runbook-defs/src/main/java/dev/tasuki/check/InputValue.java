@@ -168,7 +168,7 @@ final class InputValue {
       } else {
         typed(scalar, maybe.of(), type);
       }
-    } else if (Secrets.in(given)) {
+    } else if (SecretTypes.in(given)) {
       secret(scalar, given);
     } else if (input.secret() && !(given instanceof ValueType.Dyn)) {
       subject.error(

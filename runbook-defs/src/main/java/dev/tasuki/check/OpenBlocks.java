@@ -17,7 +17,7 @@ import java.util.Set;
 final class OpenBlocks {
   private final Set<Spot> blocks = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  OpenBlocks(Program program, Sources sources) {
+  OpenBlocks(TypedDefinition program, Sources sources) {
     for (Spot spot : program.outline().spots()) {
       if (spot.step() instanceof Step.Action action
           && (isOpen(program, action) || isFilled(sources, action))) {
@@ -31,7 +31,7 @@ final class OpenBlocks {
   }
 
   /** Whether the caller, too, gives a template where only a constant says what the action does. */
-  private static boolean isOpen(Program program, Step.Action action) {
+  private static boolean isOpen(TypedDefinition program, Step.Action action) {
     return program.facts(action).isEmpty()
         && program.catalogue().find(action.action()).map(ContractSchema::of).stream()
             .flatMap(schema -> schema.inputs().stream())

@@ -30,14 +30,14 @@ final class Outputs {
 
   static final String TURN = "an item of ";
 
-  private final Program program;
-  private final Scopes scopes;
+  private final TypedDefinition program;
+  private final StepScopes scopes;
   private final IdentityHashMap<Spot, Optional<ValueType>> known = new IdentityHashMap<>();
   private final IdentityHashMap<Spot, SortedMap<String, ValueType>> variables =
       new IdentityHashMap<>();
   private final IdentityHashMap<Spot, ValueType> items = new IdentityHashMap<>();
 
-  Outputs(Program program, Scopes scopes) {
+  Outputs(TypedDefinition program, StepScopes scopes) {
     this.program = program;
     this.scopes = scopes;
   }
@@ -118,7 +118,7 @@ final class Outputs {
   private static String path(Spot spot) {
     StringBuilder path = new StringBuilder();
     for (Spot around : spot.outwards()) {
-      if (around == spot || Names.isFrame(around)) {
+      if (around == spot || DeclaredNames.isFrame(around)) {
         path.insert(0, path.isEmpty() ? "" : ".").insert(0, around.step().name());
       }
     }

@@ -100,7 +100,7 @@ final class ParameterValue {
     }
     Problem problem =
         Problem.error(
-            Secrets.in(plain) ? RunbookError.SECRET_EXPOSED : code,
+            SecretTypes.in(plain) ? RunbookError.SECRET_EXPOSED : code,
             scalar.place(),
             "the parameter \"%s\" takes %s, and is given %s"
                 .formatted(parameter.name(), taken.word(), plain.word()));

@@ -50,10 +50,6 @@ final class PatternReading {
     return ways.get(state);
   }
 
-  int states() {
-    return ways.size();
-  }
-
   private int state() throws Untold {
     if (ways.size() >= MOST_STATES) {
       throw new Untold();

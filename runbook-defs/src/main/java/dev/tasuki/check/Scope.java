@@ -33,20 +33,20 @@ final class Scope {
 
     /** The block whose names are seen; empty for the file's own. */
     Optional<Spot> frame() {
-      return atEnd && Names.isFrame(spot) ? Optional.of(spot) : Outline.block(spot);
+      return atEnd && DeclaredNames.isFrame(spot) ? Optional.of(spot) : Outline.block(spot);
     }
 
     /** The loops whose items are seen. */
     List<Spot> loops() {
-      return atEnd && Names.isFrame(spot) ? List.of() : Outline.loops(spot);
+      return atEnd && DeclaredNames.isFrame(spot) ? List.of() : Outline.loops(spot);
     }
   }
 
-  private final Scopes scopes;
+  private final StepScopes scopes;
   private final Optional<Reader> reader;
   private final Lookup lookup;
 
-  Scope(Scopes scopes, Optional<Reader> reader, Lookup lookup) {
+  Scope(StepScopes scopes, Optional<Reader> reader, Lookup lookup) {
     this.scopes = scopes;
     this.reader = reader;
     this.lookup = lookup;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Subject {
   private final Linked linked;
   private final ParsedRunbook parsed;
-  private final Program program;
+  private final TypedDefinition program;
   private final Problems problems;
   private final OpenBlocks open;
   private final List<Spot> written;
@@ -36,7 +36,8 @@ final class Subject {
   Subject(Linked linked, Catalogue catalogue, Problems problems) {
     this.linked = linked;
     this.parsed = linked.parsed();
-    this.program = Program.of(parsed.definition(), parsed.broken(), catalogue, Others.of(linked));
+    this.program =
+        TypedDefinition.of(parsed.definition(), parsed.broken(), catalogue, Others.of(linked));
     this.problems = problems;
     this.open = new OpenBlocks(program, parsed.sources());
     this.written =
@@ -45,7 +46,7 @@ final class Subject {
             .toList();
   }
 
-  Program program() {
+  TypedDefinition program() {
     return program;
   }
 
@@ -70,7 +71,7 @@ final class Subject {
     return program.outline();
   }
 
-  Scopes scopes() {
+  StepScopes scopes() {
     return program.scopes();
   }
 

@@ -15,7 +15,7 @@ final class VerifyAfterDisruption implements Rule {
     for (Spot node : body) {
       boolean disruptive =
           subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
-      if (disruptive && waiting.stream().noneMatch(spot -> Order.follows(spot, node))) {
+      if (disruptive && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),

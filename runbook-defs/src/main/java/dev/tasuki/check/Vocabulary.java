@@ -28,12 +28,12 @@ final class Vocabulary {
   private static final List<String> TURN_STATES =
       Stream.concat(STATES.stream(), Stream.of("held", "running")).toList();
 
-  private final Program program;
+  private final TypedDefinition program;
 
   /** Record and field → words. */
   private final Map<String, List<String>> ofAnswers = new TreeMap<>();
 
-  Vocabulary(Program program) {
+  Vocabulary(TypedDefinition program) {
     this.program = program;
     for (Spot spot : program.outline().spots()) {
       if (spot.step() instanceof Step.Action action) {

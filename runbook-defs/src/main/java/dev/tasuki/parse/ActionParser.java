@@ -34,16 +34,16 @@ final class ActionParser {
 
   Optional<Step> action(Step.Head head, MappingReader reader) {
     Optional<String> action = reader.requireText("action");
-    SortedMap<String, Object> with = Values.inputs(reader);
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Until> until = until(reader);
     SortedMap<String, Expression> keep =
-        Values.expressions(file, reader.entries("keep"), "the output");
+        ValueParser.expressions(file, reader.entries("keep"), "the output");
     Optional<Template> evidence = reader.text("evidence").map(Template::new);
     Optional<Template> timeout = reader.text("timeout").map(Template::new);
     Cover cover = new CoverParser(steps).cover(reader);
     Optional<Undo> undo = undo(reader);
     Optional<Probe> probe = reader.mapping("probe").flatMap(ActionParser::probe);
-    Optional<Risk> risk = reader.word("risk", Words.RISKS);
+    Optional<Risk> risk = reader.word("risk", Keywords.RISKS);
     return action.map(
         name ->
             new Step.Action(
@@ -52,7 +52,7 @@ final class ActionParser {
 
   private static Optional<Probe> probe(MappingReader reader) {
     Optional<String> action = reader.requireText("action");
-    SortedMap<String, Object> with = Values.inputs(reader);
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<String> happened = reader.requireText("happened");
     reader.done();
     return action.flatMap(
@@ -76,7 +76,7 @@ final class ActionParser {
             new Template(reader.text("stable").orElse("0s")),
             new Template(within(reader)),
             giveUp.when(),
-            reader.word("on-timeout", Words.ON_TIMEOUT).orElse(OnTimeout.HOLD),
+            reader.word("on-timeout", Keywords.ON_TIMEOUT).orElse(OnTimeout.HOLD),
             giveUp.message(),
             reader.text("retry-from")));
   }

@@ -20,7 +20,7 @@ final class AskParser {
   }
 
   Optional<Step> ask(Step.Head head, MappingReader step) {
-    Optional<OnTimeout> onTimeout = step.word("on-timeout", Words.ON_TIMEOUT);
+    Optional<OnTimeout> onTimeout = step.word("on-timeout", Keywords.ON_TIMEOUT);
     return step.mapping("ask").map(reader -> ask(head, step, reader, onTimeout));
   }
 
@@ -30,8 +30,8 @@ final class AskParser {
     boolean written = reader.require("who").filter(Listing.class::isInstance).isPresent();
     List<Scalar> asked = reader.texts("who");
     asked.stream()
-        .filter(one -> !Values.isTemplate(one.text()))
-        .forEach(group -> Values.checkGroup(file, group, "who is asked,"));
+        .filter(one -> !ValueParser.isTemplate(one.text()))
+        .forEach(group -> ValueParser.checkGroup(file, group, "who is asked,"));
     List<String> who = asked.stream().map(Scalar::text).toList();
     List<FormField> fields = new FormParser(file).fields(reader.entries("fields"));
     List<Template> checklist =

@@ -94,8 +94,8 @@ final class CoverParser {
   private Optional<GuardUse> guard(YamlNode item) {
     return switch (item) {
       case Scalar id -> {
-        Names.checkId(id, "the guard's id", file.problems);
-        yield Optional.of(new GuardUse(id.text(), Values.inputs(List.of())));
+        NameRules.checkId(id, "the guard's id", file.problems);
+        yield Optional.of(new GuardUse(id.text(), ValueParser.inputs(List.of())));
       }
       case Mapping map when map.entries().size() == 1 -> withParameters(map.entries().getFirst());
       case Mapping map -> {
@@ -113,12 +113,12 @@ final class CoverParser {
   }
 
   private Optional<GuardUse> withParameters(Entry entry) {
-    Names.checkId(entry.key(), "the guard's id", file.problems);
+    NameRules.checkId(entry.key(), "the guard's id", file.problems);
     return switch (entry.value()) {
       case Mapping parameters ->
-          Optional.of(new GuardUse(entry.name(), Values.inputs(parameters.entries())));
+          Optional.of(new GuardUse(entry.name(), ValueParser.inputs(parameters.entries())));
       case YamlNode.Nothing nothing ->
-          Optional.of(new GuardUse(entry.name(), Values.inputs(List.of())));
+          Optional.of(new GuardUse(entry.name(), ValueParser.inputs(List.of())));
       case Scalar scalar -> wrongParameters(entry, scalar);
       case Listing list -> wrongParameters(entry, list);
     };

@@ -38,7 +38,7 @@ final class FileContext {
 
   /** Takes a step's id into the file's one name space. */
   void takeId(Scalar id) {
-    Names.checkName(id, "the step's id", problems);
+    NameRules.checkName(id, "the step's id", problems);
     Place first = ids.putIfAbsent(id.text(), id.place());
     if (first != null) {
       problems.error(

@@ -37,7 +37,7 @@ final class FlowParser {
           "the \"set\" names no value",
           "write set: { name: expression }");
     }
-    return new Step.Set(head, Values.expressions(file, entries, "the variable"));
+    return new Step.Set(head, ValueParser.expressions(file, entries, "the variable"));
   }
 
   Optional<Step> assertion(Step.Head head, MappingReader reader) {
@@ -53,12 +53,12 @@ final class FlowParser {
 
   private Optional<Step> finishing(Step.Head head, MappingReader reader) {
     Optional<FinishOutcome> outcome =
-        reader.require("outcome").flatMap(v -> reader.word("outcome", Words.OUTCOMES));
+        reader.require("outcome").flatMap(v -> reader.word("outcome", Keywords.OUTCOMES));
     Optional<String> message = reader.requireText("message");
     Optional<Scalar> next = reader.scalar("next");
-    SortedMap<String, Object> with = Values.inputs(reader);
-    next.filter(id -> !Values.isTemplate(id.text()))
-        .ifPresent(id -> Names.checkId(id, "the next runbook's id", file.problems));
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
+    next.filter(id -> !ValueParser.isTemplate(id.text()))
+        .ifPresent(id -> NameRules.checkId(id, "the next runbook's id", file.problems));
     if (outcome.filter(word -> word != FinishOutcome.HANDED_OVER).isPresent()) {
       file.misplaced(
           reader,

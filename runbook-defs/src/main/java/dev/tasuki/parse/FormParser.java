@@ -22,7 +22,7 @@ final class FormParser {
   List<FormField> fields(List<Entry> entries) {
     List<FormField> fields = new ArrayList<>();
     for (Entry entry : entries) {
-      Names.checkName(entry.key(), "the field", file.problems);
+      NameRules.checkName(entry.key(), "the field", file.problems);
       MappingReader.of(entry.value(), "the field " + entry.name(), file.problems)
           .flatMap(reader -> field(entry.name(), reader))
           .ifPresent(
@@ -51,7 +51,7 @@ final class FormParser {
     Optional<YamlNode> node = reader.find(key);
     return node.isPresent()
             && node.get() instanceof Scalar scalar
-            && Values.isTemplate(scalar.text())
+            && ValueParser.isTemplate(scalar.text())
         ? Optional.of(new Template(scalar.text()))
         : Optional.empty();
   }

@@ -27,13 +27,13 @@ final class GateParser {
 
   private Gate mapping(MappingReader reader) {
     String ask = reader.requireText("ask").orElse("");
-    List<String> approvers = Values.groups(file, reader, "approvers", "the approver");
+    List<String> approvers = ValueParser.groups(file, reader, "approvers", "the approver");
     Gate gate =
         new Gate(
             new Template(ask),
             approvers,
             reader.duration("expires"),
-            reader.word("on-denied", Words.ON_DENIED).orElse(OnDenied.UNDO));
+            reader.word("on-denied", Keywords.ON_DENIED).orElse(OnDenied.UNDO));
     reader.done();
     return gate;
   }

@@ -32,7 +32,7 @@ final class GroupParser {
     if (reader.find("timeout").isEmpty()) {
       file.misplaced(reader, "on-timeout", "\"on-timeout\" of a group needs its \"timeout\"");
     }
-    OnTimeout late = reader.word("on-timeout", Words.ON_TIMEOUT).orElse(OnTimeout.HOLD);
+    OnTimeout late = reader.word("on-timeout", Keywords.ON_TIMEOUT).orElse(OnTimeout.HOLD);
     return new Step.Group(head, inside, new CoverParser(steps).cover(reader), timeout, late);
   }
 
@@ -59,7 +59,7 @@ final class GroupParser {
             : reader.requireText("in");
     Optional<Scalar> as = reader.requireScalar("as");
     boolean named =
-        as.filter(name -> Names.checkName(name, "the item", reader.problems())).isPresent();
+        as.filter(name -> NameRules.checkName(name, "the item", reader.problems())).isPresent();
     int atMost = reader.whole("at-most", 1, MOST_AT_ONCE).orElse(1L).intValue();
     int max = reader.whole("max", 1, MOST_ITEMS).orElse((long) USUAL_ITEMS).intValue();
     int stopAfter = reader.whole("stop-after", 1, MOST_ITEMS).orElse(1L).intValue();

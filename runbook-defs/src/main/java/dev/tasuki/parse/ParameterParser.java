@@ -26,7 +26,7 @@ final class ParameterParser {
   List<Parameter> parameters(List<Entry> entries) {
     List<Parameter> parameters = new ArrayList<>();
     for (Entry entry : entries) {
-      Names.checkName(entry.key(), "the parameter", file.problems);
+      NameRules.checkName(entry.key(), "the parameter", file.problems);
       Optional<Parameter> parameter =
           MappingReader.of(entry.value(), "the parameter " + entry.name(), file.problems)
               .flatMap(
@@ -52,8 +52,8 @@ final class ParameterParser {
   Optional<Parameter> parameter(
       String name, MappingReader reader, Optional<YamlNode> preset, List<YamlNode> choices) {
     Optional<ParameterType> type =
-        reader.require("type").flatMap(value -> reader.word("type", Words.TYPES));
-    Optional<ParameterType> of = reader.word("of", Words.TYPES);
+        reader.require("type").flatMap(value -> reader.word("type", Keywords.TYPES));
+    Optional<ParameterType> of = reader.word("of", Keywords.TYPES);
     Optional<String> description = reader.text("description");
     boolean optional = reader.bool("optional").orElse(false);
     Optional<String> pattern = pattern(reader);
@@ -138,7 +138,7 @@ final class ParameterParser {
   }
 
   private Optional<Object> value(String what, Parameter parameter, YamlNode node) {
-    if (node instanceof YamlNode.Scalar scalar && Values.isTemplate(scalar.text())) {
+    if (node instanceof YamlNode.Scalar scalar && ValueParser.isTemplate(scalar.text())) {
       file.problems.error(
           RunbookError.TEMPLATE_INVALID,
           node.place(),

@@ -73,7 +73,8 @@ final class PartParser {
 
   private ParsedRunbook part(Mapping root, OnFailure inherited) {
     Optional<Scalar> id = top.requireScalar(kind.word());
-    id.ifPresent(scalar -> Names.checkId(scalar, "the " + kind.word() + "'s id", file.problems));
+    id.ifPresent(
+        scalar -> NameRules.checkId(scalar, "the " + kind.word() + "'s id", file.problems));
     String name = id.map(Scalar::text).orElse("");
     String title = top.text("title").orElse(name);
     Optional<String> summary = top.text("summary");
@@ -85,7 +86,7 @@ final class PartParser {
     List<Step> steps = new StepParser(file, inherited).steps(items);
     SortedMap<String, Expression> outputs =
         kind == FileKind.BLOCK
-            ? Values.expressions(file, top.entries("outputs"), "the output")
+            ? ValueParser.expressions(file, top.entries("outputs"), "the output")
             : new TreeMap<>();
     misplaced();
     top.done();

@@ -21,9 +21,9 @@ final class RunParser {
 
   Optional<Step> run(Step.Head head, MappingReader reader) {
     Optional<Scalar> id = reader.requireScalar("run");
-    Optional<ChildMode> mode = reader.word("mode", Words.CHILD_MODES);
+    Optional<ChildMode> mode = reader.word("mode", Keywords.CHILD_MODES);
     id.ifPresent(scalar -> checkId(scalar, mode));
-    SortedMap<String, Object> with = Values.inputs(reader);
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
     boolean await = reader.bool("wait").orElse(true);
     return id.map(
         scalar ->
@@ -37,8 +37,8 @@ final class RunParser {
   }
 
   private void checkId(Scalar id, Optional<ChildMode> mode) {
-    if (!Values.isTemplate(id.text())) {
-      Names.checkId(id, "the id", file.problems);
+    if (!ValueParser.isTemplate(id.text())) {
+      NameRules.checkId(id, "the id", file.problems);
     } else if (mode.isEmpty() || mode.get() == ChildMode.EXECUTE) {
       file.problems.error(
           RunbookError.TEMPLATE_INVALID,

@@ -41,26 +41,26 @@ final class RunbookParser {
 
   private ParsedRunbook runbook(Mapping root) {
     Optional<Scalar> id = top.requireScalar("runbook");
-    id.ifPresent(scalar -> Names.checkId(scalar, "the runbook's id", file.problems));
+    id.ifPresent(scalar -> NameRules.checkId(scalar, "the runbook's id", file.problems));
     String title = top.requireText("title").orElse("");
     String category = top.requireText("category").orElse("");
     String owner = owner();
     Optional<String> summary = top.text("summary");
     TargetKind target =
         top.require("target")
-            .flatMap(value -> top.word("target", Words.TARGETS))
+            .flatMap(value -> top.word("target", Keywords.TARGETS))
             .orElse(TargetKind.NONE);
     Duration maxDuration = top.duration("max-duration").orElse(DEFAULT_MAX_DURATION);
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<Trigger> triggers = triggers();
-    OnFailure inherited = top.word("on-failure", Words.ON_FAILURE).orElse(OnFailure.HOLD);
+    OnFailure inherited = top.word("on-failure", Keywords.ON_FAILURE).orElse(OnFailure.HOLD);
     StepParser steps = new StepParser(file, inherited);
     List<Phase> body = body(steps);
     CoverParser covers = new CoverParser(steps);
     Cover cover = covers.ofBody(top);
     List<GuardUse> premise = covers.guards(top, "premise");
     SortedMap<String, Expression> outputs =
-        Values.expressions(file, top.entries("outputs"), "the output");
+        ValueParser.expressions(file, top.entries("outputs"), "the output");
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(
@@ -83,7 +83,7 @@ final class RunbookParser {
 
   private String owner() {
     Optional<Scalar> owner = top.requireScalar("owner");
-    owner.ifPresent(scalar -> Values.checkGroup(file, scalar, "the owner"));
+    owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, "the owner"));
     return owner.map(Scalar::text).orElse("");
   }
 
@@ -97,7 +97,7 @@ final class RunbookParser {
 
   private List<Phase> body(StepParser steps) {
     List<Phase> phases = new ArrayList<>();
-    for (PhaseName name : Words.PHASES) {
+    for (PhaseName name : Keywords.PHASES) {
       top.find(name.word()).ifPresent(list -> phases.add(phase(name, steps)));
     }
     Optional<YamlNode> plain = top.find(PhaseName.STEPS.word());

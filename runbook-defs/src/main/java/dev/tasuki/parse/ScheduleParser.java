@@ -25,7 +25,7 @@ final class ScheduleParser {
   Optional<Schedule> schedule(MappingReader reader, Optional<Scalar> source) {
     Optional<Scalar> cron = reader.scalar("cron");
     Optional<Scalar> zone = reader.scalar("zone");
-    if (source.filter(name -> name.text().equals(Words.SCHEDULE)).isEmpty()) {
+    if (source.filter(name -> name.text().equals(Keywords.SCHEDULE)).isEmpty()) {
       for (String key : new String[] {"cron", "zone"}) {
         file.misplaced(
             reader, key, "\"%s\" goes with \"source: schedule\", not with an alert".formatted(key));

@@ -164,7 +164,7 @@ final class StepParser {
         reader.text("title").map(Template::new),
         reader.text("when").map(Expression::new),
         reader
-            .word("on-failure", Words.ON_FAILURE)
+            .word("on-failure", Keywords.ON_FAILURE)
             .orElse(kind == StepKind.ASSERT ? OnFailure.UNDO : inherited));
   }
 }

@@ -26,9 +26,9 @@ final class TriggerParser {
     source.ifPresent(this::checkSource);
     Optional<String> when = reader.text("when");
     Optional<Template> target = reader.text("target").map(Template::new);
-    SortedMap<String, Object> with = Values.inputs(reader);
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Schedule> schedule = new ScheduleParser(file).schedule(reader, source);
-    TriggerStart start = reader.word("start", Words.STARTS).orElse(TriggerStart.DIAGNOSE);
+    TriggerStart start = reader.word("start", Keywords.STARTS).orElse(TriggerStart.DIAGNOSE);
     boolean otherwise = reader.bool("otherwise").orElse(false);
     if (otherwise && schedule.isPresent()) {
       file.misplaced(reader, "otherwise", "\"otherwise\" takes the alerts that start nothing else");
@@ -45,14 +45,14 @@ final class TriggerParser {
   }
 
   private void checkSource(Scalar source) {
-    if (!Words.SOURCES.contains(source.text())) {
+    if (!Keywords.SOURCES.contains(source.text())) {
       Problem problem =
           Problem.error(
               RunbookError.VALUE_OUT_OF_BOUNDS,
               source.place(),
               "the source \"%s\" is not known".formatted(source.text()));
       file.problems.add(
-          NearestName.hint(source.text(), Words.SOURCES, "sources")
+          NearestName.hint(source.text(), Keywords.SOURCES, "sources")
               .map(problem::withHint)
               .orElse(problem));
     }

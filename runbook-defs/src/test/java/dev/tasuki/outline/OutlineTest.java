@@ -1,19 +1,19 @@
 package dev.tasuki.outline;
 
-import static dev.tasuki.outline.Plan.block;
-import static dev.tasuki.outline.Plan.carriesOn;
-import static dev.tasuki.outline.Plan.choose;
-import static dev.tasuki.outline.Plan.deniable;
-import static dev.tasuki.outline.Plan.group;
-import static dev.tasuki.outline.Plan.groupLastly;
-import static dev.tasuki.outline.Plan.groupWhen;
-import static dev.tasuki.outline.Plan.lastly;
-import static dev.tasuki.outline.Plan.late;
-import static dev.tasuki.outline.Plan.loop;
-import static dev.tasuki.outline.Plan.parallel;
-import static dev.tasuki.outline.Plan.read;
-import static dev.tasuki.outline.Plan.undone;
-import static dev.tasuki.outline.Plan.when;
+import static dev.tasuki.outline.OutlineSteps.block;
+import static dev.tasuki.outline.OutlineSteps.carriesOn;
+import static dev.tasuki.outline.OutlineSteps.choose;
+import static dev.tasuki.outline.OutlineSteps.deniable;
+import static dev.tasuki.outline.OutlineSteps.group;
+import static dev.tasuki.outline.OutlineSteps.groupLastly;
+import static dev.tasuki.outline.OutlineSteps.groupWhen;
+import static dev.tasuki.outline.OutlineSteps.lastly;
+import static dev.tasuki.outline.OutlineSteps.late;
+import static dev.tasuki.outline.OutlineSteps.loop;
+import static dev.tasuki.outline.OutlineSteps.parallel;
+import static dev.tasuki.outline.OutlineSteps.read;
+import static dev.tasuki.outline.OutlineSteps.undone;
+import static dev.tasuki.outline.OutlineSteps.when;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.GuardDefinition;

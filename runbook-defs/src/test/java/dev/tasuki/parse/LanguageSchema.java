@@ -74,7 +74,7 @@ final class LanguageSchema {
     keys.put("category", text("A word to find it by, such as node."));
     keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
     keys.put("summary", text("What it is for, in a sentence or two."));
-    keys.put("target", word("The kind of place a run has.", Words.TARGETS.keySet()));
+    keys.put("target", word("The kind of place a run has.", Keywords.TARGETS.keySet()));
     keys.put(
         "max-duration",
         duration(
@@ -91,9 +91,9 @@ final class LanguageSchema {
                 + " answered, and before the first changes; if one fails, the run ends as no-action.",
             ref("guardUse")));
     keys.put("finally", list(StepKey.FINALLY.meaning(), ref("step")));
-    keys.put("on-failure", word("The default of all steps.", Words.ON_FAILURE.keySet()));
+    keys.put("on-failure", word("The default of all steps.", Keywords.ON_FAILURE.keySet()));
     keys.put("outputs", StepSchema.expressions("Evaluated when the body reaches its end."));
-    for (PhaseName phase : Words.PHASES) {
+    for (PhaseName phase : Keywords.PHASES) {
       keys.put(
           phase.word(),
           list(
@@ -145,8 +145,8 @@ final class LanguageSchema {
         what,
         List.of("type"),
         schema(
-            "type", word("What it holds.", Words.TYPES.keySet()),
-            "of", word("What a list holds.", Words.TYPES.keySet()),
+            "type", word("What it holds.", Keywords.TYPES.keySet()),
+            "of", word("What a list holds.", Keywords.TYPES.keySet()),
             "description", text("What people read."),
             "default", anything(preset),
             "optional", bool("It may be absent: expressions see an optional."),
@@ -163,7 +163,7 @@ final class LanguageSchema {
             "What starts it without a person.",
             List.of("source"),
             schema(
-                "source", word("Where it comes from.", Words.SOURCES),
+                "source", word("Where it comes from.", Keywords.SOURCES),
                 "when", text("An expression over \"alert\"."),
                 "target", text("The name of the target, usually a template over \"alert\"."),
                 "with",
@@ -172,9 +172,9 @@ final class LanguageSchema {
                 "cron", text("With source schedule: five fields, \"0 3 * * 1\"."),
                 "zone", text("With source schedule: its time zone, such as Asia/Tokyo."),
                 "otherwise", bool("Takes only the alerts that start no other runbook."),
-                "start", word("The most that it may start.", Words.STARTS.keySet())));
+                "start", word("The most that it may start.", Keywords.STARTS.keySet())));
     Map<String, Object> schedule =
-        schema("properties", schema("source", schema("const", Words.SCHEDULE)));
+        schema("properties", schema("source", schema("const", Keywords.SCHEDULE)));
     trigger.put("if", schedule);
     trigger.put("then", SchemaParts.required("cron", "zone"));
     trigger.put(

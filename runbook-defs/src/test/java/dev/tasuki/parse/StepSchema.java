@@ -96,10 +96,10 @@ final class StepSchema {
       case RETRY_FROM -> id(meaning, SchemaParts.CAMEL);
       case GIVE_UP ->
           schema("description", meaning, "anyOf", List.of(text(meaning), ref("giveUp")));
-      case ON_FAILURE -> word(meaning, Words.ON_FAILURE.keySet());
-      case ON_TIMEOUT -> word(meaning, Words.ON_TIMEOUT.keySet());
-      case RISK -> word(meaning, Words.RISKS.keySet());
-      case MODE -> word(meaning, Words.CHILD_MODES.keySet());
+      case ON_FAILURE -> word(meaning, Keywords.ON_FAILURE.keySet());
+      case ON_TIMEOUT -> word(meaning, Keywords.ON_TIMEOUT.keySet());
+      case RISK -> word(meaning, Keywords.RISKS.keySet());
+      case MODE -> word(meaning, Keywords.CHILD_MODES.keySet());
       case WITH -> schema("description", meaning, "type", "object");
       case EVERY, STABLE, WITHIN, TIMEOUT -> duration(meaning);
       case KEEP -> expressions(meaning);
@@ -187,7 +187,7 @@ final class StepSchema {
                 "ask", text("The question."),
                 "approvers", list("One approval more by each of these groups.", ref("group")),
                 "expires", duration("How long it stays open; at most what policy says."),
-                "on-denied", word("What follows a no.", Words.ON_DENIED.keySet()))));
+                "on-denied", word("What follows a no.", Keywords.ON_DENIED.keySet()))));
     definitions.put(
         "foreach",
         object(
@@ -239,7 +239,7 @@ final class StepSchema {
             StepKind.FINISH.meaning(),
             List.of("outcome", "message"),
             schema(
-                "outcome", word("How it ended.", Words.OUTCOMES.keySet()),
+                "outcome", word("How it ended.", Keywords.OUTCOMES.keySet()),
                 "message", text("What people read."),
                 "next", text("With handed-over: the runbook that is proposed to people."),
                 "with", schema("description", "Parameters of next.", "type", "object"))));

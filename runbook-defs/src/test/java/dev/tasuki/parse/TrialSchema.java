@@ -68,7 +68,7 @@ final class TrialSchema {
                 List.of("name"),
                 schema(
                     "name", text("Its name."),
-                    "kind", word("Its kind.", Words.TARGETS.keySet()),
+                    "kind", word("Its kind.", Keywords.TARGETS.keySet()),
                     "account", text("The account's name."),
                     "id", text("The account's twelve digits."),
                     "eks", text("EKS's name of the cluster."),
@@ -95,7 +95,7 @@ final class TrialSchema {
                 List.of(),
                 schema(
                     "name", text("Its name, the label alertname."),
-                    "source", word("Where it comes from.", Words.SOURCES),
+                    "source", word("Where it comes from.", Keywords.SOURCES),
                     "labels", schema("description", "Its labels.", "type", TREE),
                     "annotations", schema("description", "Its annotations.", "type", TREE))));
   }

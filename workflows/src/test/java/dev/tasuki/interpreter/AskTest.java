@@ -1,9 +1,9 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.FormField;
@@ -47,7 +47,7 @@ final class AskTest {
             Optional.of(1),
             Optional.of(2));
     return new Step.Ask(
-        Runbooks.head("pick", OnFailure.HOLD),
+        SampleRunbooks.head("pick", OnFailure.HOLD),
         new Template("Which of ${steps.fleet.nodes.join(', ')}?"),
         List.of("@sre"),
         List.of(
@@ -59,7 +59,7 @@ final class AskTest {
   }
 
   private static World asked(Step... steps) {
-    return World.of(Runbooks.of(steps)).says("look", "nodes", List.of("n1", "n2", "n3")).go();
+    return World.of(SampleRunbooks.of(steps)).says("look", "nodes", List.of("n1", "n2", "n3")).go();
   }
 
   private static SortedMap<String, Object> nodes(Object value) {
@@ -184,7 +184,7 @@ final class AskTest {
 
   @Test
   void aDiagnosisEndsWhereAPersonIsNeeded() {
-    new World(Runbooks.of(READ, pick(Optional.empty(), OnTimeout.HOLD)), Mode.DIAGNOSE)
+    new World(SampleRunbooks.of(READ, pick(Optional.empty(), OnTimeout.HOLD)), Mode.DIAGNOSE)
         .says("look", "nodes", List.of("n1"))
         .go()
         .ended(RunState.DONE)

@@ -1,13 +1,13 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.each;
-import static dev.tasuki.interpreter.Kinds.set;
-import static dev.tasuki.interpreter.Kinds.together;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.onFailure;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.each;
+import static dev.tasuki.interpreter.SampleSteps.set;
+import static dev.tasuki.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
@@ -31,7 +31,7 @@ final class BesideTest {
   @Test
   void branchesRunTogetherAndAllAreAwaited() {
     World world =
-        World.of(Runbooks.of(together("both", A, B), action("c", "mail")))
+        World.of(SampleRunbooks.of(together("both", A, B), action("c", "mail")))
             .hangs("cordon")
             .hangs("drain")
             .go()
@@ -42,7 +42,9 @@ final class BesideTest {
   @Test
   void aHeldBranchDoesNotStopTheOneBeside() {
     World world =
-        World.of(Runbooks.of(together("both", A, Runbooks.group("more", B, action("c", "mail")))))
+        World.of(
+                SampleRunbooks.of(
+                    together("both", A, SampleRunbooks.group("more", B, action("c", "mail")))))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("drain")
             .go()
@@ -54,8 +56,8 @@ final class BesideTest {
   void beforeUnwindingWhatRunsBesideIsAwaitedAndNothingNewBegins() {
     World world =
         World.of(
-                Runbooks.of(
-                    together("both", Runbooks.group("one", A, action("c", "mail")), BROKEN)))
+                SampleRunbooks.of(
+                    together("both", SampleRunbooks.group("one", A, action("c", "mail")), BROKEN)))
             .hangs("cordon")
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
@@ -67,13 +69,14 @@ final class BesideTest {
 
   @Test
   void itemsRunOneAfterTheOtherUnlessMoreAreAllowed() {
-    World world = World.of(Runbooks.of(each("each", "['n1', 'n2']", ITEM))).hangs("cordon").go();
+    World world =
+        World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", ITEM))).hangs("cordon").go();
     world.hasRan("each.0/cordon").ends("cordon").hasRan("each.0/cordon", "each.1/cordon");
     assertThat(world.lastCall("cordon").input()).containsEntry("node", "n2");
     world.ended(RunState.DONE);
 
     World two =
-        World.of(Runbooks.of(each("each", "['n1', 'n2', 'n3']", 2, 1, ITEM)))
+        World.of(SampleRunbooks.of(each("each", "['n1', 'n2', 'n3']", 2, 1, ITEM)))
             .hangs("cordon")
             .hangs("cordon")
             .go();
@@ -83,7 +86,7 @@ final class BesideTest {
 
   @Test
   void aListThatIsTooLongIsHeldAndNothingBegins() {
-    World.of(Runbooks.of(each("each", "['1','2','3','4','5','6']", ITEM)))
+    World.of(SampleRunbooks.of(each("each", "['1','2','3','4','5','6']", ITEM)))
         .go()
         .hasRan()
         .heldAt("each", "retry", "undo", "abort");
@@ -91,13 +94,13 @@ final class BesideTest {
 
   @Test
   void anEmptyListIsDone() {
-    World.of(Runbooks.of(each("each", "[]", ITEM))).go().hasRan().ended(RunState.DONE);
+    World.of(SampleRunbooks.of(each("each", "[]", ITEM))).go().hasRan().ended(RunState.DONE);
   }
 
   @Test
   void outsideOneSeesTheListOfItemsWithTheirStates() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 each("each", "['n1', 'n2']", 2, 2, onFailure(ITEM, OnFailure.CONTINUE)),
                 set("good", "steps.each.filter(e, e.state == 'done').map(e, e.item)"),
                 check("sane", "vars.good == ['n1', 'n2']", OnFailure.UNDO),
@@ -111,7 +114,9 @@ final class BesideTest {
   @Test
   void anItemInWhichAStepFailedAndWentOnHasNotFailed() {
     World world =
-        World.of(Runbooks.of(each("each", "['n1', 'n2']", onFailure(ITEM, OnFailure.CONTINUE)), B))
+        World.of(
+                SampleRunbooks.of(
+                    each("each", "['n1', 'n2']", onFailure(ITEM, OnFailure.CONTINUE)), B))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("each.0/cordon", "each.1/cordon", "b")
@@ -121,7 +126,7 @@ final class BesideTest {
 
   @Test
   void aHeldItemKeepsOthersFromBeginningUntilAPersonMovesItOn() {
-    World.of(Runbooks.of(each("each", "['n1', 'n2']", ITEM)))
+    World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", ITEM)))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .heldAt("each.0/cordon", "retry", "skip", "done", "undo", "abort")
@@ -134,7 +139,7 @@ final class BesideTest {
   @Test
   void aHeldItemThatGoesOnWaitsForItsTurn() {
     World world =
-        World.of(Runbooks.of(each("each", "['n1', 'n2']", 1, 2, ITEM)))
+        World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", 1, 2, ITEM)))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("cordon")
             .go()
@@ -147,7 +152,7 @@ final class BesideTest {
   @Test
   void anUndoGoesBackThroughItemsAndBranchesInReverse() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 each("each", "['n1', 'n2']", ITEM),
                 together("both", A, action("b", "cordon")),
                 BROKEN))
@@ -169,7 +174,7 @@ final class BesideTest {
   @Test
   void aGateAroundALoopIsAskedOnceForTheWholeList() {
     World world =
-        World.of(Runbooks.of(gatedGroup("act", each("each", "['n1', 'n2']", ITEM))))
+        World.of(SampleRunbooks.of(gatedGroup("act", each("each", "['n1', 'n2']", ITEM))))
             .go()
             .askedAt("act", 1);
     assertThat(world.view().questions().getFirst().steps())
@@ -181,7 +186,7 @@ final class BesideTest {
   @Test
   void twoBranchesAtOneGateWaitForTheSameQuestion() {
     World world =
-        World.of(Runbooks.of(gatedGroup("act", together("both", A, action("b", "cordon")))))
+        World.of(SampleRunbooks.of(gatedGroup("act", together("both", A, action("b", "cordon")))))
             .go()
             .askedAt("act", 1)
             .approve(World.HANAKO)
@@ -205,7 +210,7 @@ final class BesideTest {
             loop.cover(),
             Optional.of(new Template("10m")),
             loop.onTimeout());
-    World world = World.of(Runbooks.of(timed)).hangs("cordon").go();
+    World world = World.of(SampleRunbooks.of(timed)).hangs("cordon").go();
     world.pass(Duration.ofMinutes(10));
     assertThat(world.cancelled).hasSize(1);
     world.ends("cordon", CallFailure.reported(RunbookError.CANCELLED, "stopped"));

@@ -1,11 +1,11 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.expressions;
-import static dev.tasuki.interpreter.Kinds.runs;
-import static dev.tasuki.interpreter.Kinds.withChild;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.finish;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.interpreter.SampleSteps.expressions;
+import static dev.tasuki.interpreter.SampleSteps.runs;
+import static dev.tasuki.interpreter.SampleSteps.withChild;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.ChildMode;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 
 final class ChildTest {
   private static final RunbookDefinition CHILD =
-      Kinds.runbook("child", expressions("count", "3"), Cover.NONE, action("x", "look"));
+      SampleSteps.runbook("child", expressions("count", "3"), Cover.NONE, action("x", "look"));
 
   private static World world(Step... steps) {
-    return World.of(withChild(Runbooks.of(steps), CHILD));
+    return World.of(withChild(SampleRunbooks.of(steps), CHILD));
   }
 
   private static SortedMap<String, Object> count(Object value) {
@@ -79,7 +79,7 @@ final class ChildTest {
   void itGoesNoFurtherThanItsCaller() {
     World world =
         new World(
-                withChild(Runbooks.of(runs("sub", "child", Optional.empty(), true)), CHILD),
+                withChild(SampleRunbooks.of(runs("sub", "child", Optional.empty(), true)), CHILD),
                 Mode.DIAGNOSE)
             .go();
     assertThat(world.children.getFirst().start().mode()).isEqualTo(Mode.DIAGNOSE);
@@ -138,7 +138,7 @@ final class ChildTest {
 
   @Test
   void oneThatIsLeftTouchesNothingMore() {
-    World world = World.of(Runbooks.of(action("a", "cordon"), action("b", "drain")));
+    World world = World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "drain")));
     world.hangs("drain").go().leaveRequested();
     world.ends("drain").hasRan("a", "b").ended(RunState.ABORTED);
   }

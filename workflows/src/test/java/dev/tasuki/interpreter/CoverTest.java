@@ -1,17 +1,17 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.each;
-import static dev.tasuki.interpreter.Kinds.gated;
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.guarded;
-import static dev.tasuki.interpreter.Kinds.locked;
-import static dev.tasuki.interpreter.Kinds.on;
-import static dev.tasuki.interpreter.Kinds.pause;
-import static dev.tasuki.interpreter.Kinds.together;
-import static dev.tasuki.interpreter.Kinds.withGuard;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.finish;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.each;
+import static dev.tasuki.interpreter.SampleSteps.gated;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.guarded;
+import static dev.tasuki.interpreter.SampleSteps.locked;
+import static dev.tasuki.interpreter.SampleSteps.on;
+import static dev.tasuki.interpreter.SampleSteps.pause;
+import static dev.tasuki.interpreter.SampleSteps.together;
+import static dev.tasuki.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.Cover;
@@ -32,7 +32,7 @@ final class CoverTest {
   private static final Step.Action DRAIN = with(action("drain", "drain"), "node", "${node}");
   private static final PinnedRunbook GUARDED =
       withGuard(
-          Runbooks.of(group("act", guarded("fleet"), each("each", "['n1', 'n2']", DRAIN))),
+          SampleRunbooks.of(group("act", guarded("fleet"), each("each", "['n1', 'n2']", DRAIN))),
           "fleet");
 
   @Test
@@ -56,7 +56,8 @@ final class CoverTest {
   void twoItemsAtOnceDoNotPassOnTheSameReading() {
     PinnedRunbook both =
         withGuard(
-            Runbooks.of(group("act", guarded("fleet"), each("each", "['n1', 'n2']", 2, 2, DRAIN))),
+            SampleRunbooks.of(
+                group("act", guarded("fleet"), each("each", "['n1', 'n2']", 2, 2, DRAIN))),
             "fleet");
     World world = World.of(both).hangs("look").hangs("drain").go();
     assertThat(world.silent).hasSize(1);
@@ -69,7 +70,8 @@ final class CoverTest {
   void aGuardIsReadAgainAfterTheGateOfItsGroup() {
     PinnedRunbook runbook =
         withGuard(
-            Runbooks.of(group("act", gated(guarded("fleet")), action("a", "cordon"))), "fleet");
+            SampleRunbooks.of(group("act", gated(guarded("fleet")), action("a", "cordon"))),
+            "fleet");
     World world = World.of(runbook).says("look", "ok", false).go().askedAt("act", 1);
     world.approve(World.HANAKO).hasRan().heldAt("act", "retry", "undo", "abort");
     world.says("look", "ok", false).retry("act").hasRan().heldAt("act", "retry", "undo", "abort");
@@ -80,7 +82,7 @@ final class CoverTest {
   void locksAreTakenInOrderBeforeTheFirstChangeAndGivenBackAtTheEndOfTheGroup() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group(
                         "act",
                         locked("nodes", "fleet"),
@@ -98,7 +100,7 @@ final class CoverTest {
 
   @Test
   void aLockThatIsTakenIsWaitedForAndShown() {
-    World world = World.of(Runbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
+    World world = World.of(SampleRunbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
     world.busy.add("prod-a/nodes");
     world.go().hasRan();
     assertThat(world.view().state()).isEqualTo(RunState.WAITING);
@@ -109,7 +111,7 @@ final class CoverTest {
 
   @Test
   void aLockThatIsNotFreeInTimeHoldsTheRun() {
-    World world = World.of(Runbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
+    World world = World.of(SampleRunbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
     world.busy.add("prod-a/nodes");
     world.go().pass(Duration.ofMinutes(30)).heldAt("a", "retry", "skip", "done", "undo", "abort");
     assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
@@ -121,7 +123,7 @@ final class CoverTest {
   void aLockThatIsLateHoldsOnlyWhoWaitsForIt() {
     World world =
         World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 together(
                     "both",
                     group("one", locked("nodes"), action("a", "cordon")),
@@ -140,7 +142,7 @@ final class CoverTest {
   void aLockThatWasGivenBackIsTakenAgainForTheUndo() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group("act", locked("nodes"), action("a", "cordon")),
                     action("b", "drain"),
                     finish(FinishOutcome.FAILED)))
@@ -156,7 +158,7 @@ final class CoverTest {
   void aDiagnosisTakesNoLock() {
     World world =
         new World(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group("act", locked("nodes"), action("seen", "look"), action("a", "cordon"))),
                 Mode.DIAGNOSE)
             .go()
@@ -166,7 +168,7 @@ final class CoverTest {
 
   @Test
   void aLockThatNobodyWantsAnyMoreIsGivenBack() {
-    World world = World.of(Runbooks.of(action("a", "cordon"))).hangs("cordon").go();
+    World world = World.of(SampleRunbooks.of(action("a", "cordon"))).hangs("cordon").go();
     world.granted("prod-a/old");
     assertThat(world.released).containsExactly("prod-a/old");
   }
@@ -175,7 +177,7 @@ final class CoverTest {
   void aStepMayWorkOnAnotherPlaceThanTheRun() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group("act", on("prod-${1 + 1}"), action("a", "cordon")),
                     action("b", "drain"),
                     finish(FinishOutcome.FAILED)))
@@ -190,7 +192,7 @@ final class CoverTest {
   void aGateKnowsThePlacesInside() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group(
                         "all",
                         gated(Cover.NONE),

@@ -1,11 +1,11 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.expressions;
-import static dev.tasuki.interpreter.Kinds.keeping;
-import static dev.tasuki.interpreter.Kinds.probed;
-import static dev.tasuki.interpreter.Kinds.sealed;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.expressions;
+import static dev.tasuki.interpreter.SampleSteps.keeping;
+import static dev.tasuki.interpreter.SampleSteps.probed;
+import static dev.tasuki.interpreter.SampleSteps.sealed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -37,7 +37,7 @@ final class EvidenceTest {
   void inputAndFullAnswerAreStoredAndShown() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes before"),
                     action("a", "cordon")))
             .says("look", "nodes", List.of("n1", "n2"))
@@ -64,7 +64,7 @@ final class EvidenceTest {
   void aHandIsToldWhatIsKeptAndWhatThatReads() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     keeping(action("first", "look"), "n", "result.nodes[0]"),
                     keeping(
                         action("seen", "look"), "m", "result.nodes.filter(x, x != steps.first.n)")))
@@ -85,7 +85,7 @@ final class EvidenceTest {
     kept.put("n", "n1");
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes"),
                     with(action("a", "cordon"), "node", "${steps.seen.n}")))
             .answers("look", ActionAnswer.kept(kept, false).sealed("sha256:abc"))
@@ -102,7 +102,7 @@ final class EvidenceTest {
   @Test
   void whatCannotBeStoredHasFailed() {
     World world =
-        World.of(Runbooks.of(sealed(action("seen", "look"), "Nodes"), action("a", "cordon")))
+        World.of(SampleRunbooks.of(sealed(action("seen", "look"), "Nodes"), action("a", "cordon")))
             .fails("tasuki.evidence", RunbookError.TARGET_TRANSIENT)
             .go()
             .hasRan()
@@ -113,7 +113,7 @@ final class EvidenceTest {
 
   @Test
   void aChangeIsNotRepeatedOnlyBecauseItsEvidenceCouldNotBeStored() {
-    World.of(Runbooks.of(sealed(action("a", "cordon"), "What was cordoned")))
+    World.of(SampleRunbooks.of(sealed(action("a", "cordon"), "What was cordoned")))
         .fails("tasuki.evidence", RunbookError.TARGET_TRANSIENT)
         .go()
         .heldAt("a", "retry", "undo", "abort")
@@ -124,14 +124,14 @@ final class EvidenceTest {
 
   @Test
   void anOwnProbeFindsOutWhetherALostAttemptHappened() {
-    World.of(Runbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
         .loses("mail")
         .says("look", "sent", true)
         .go()
         .pass(Duration.ofSeconds(20))
         .hasRan("m")
         .ended(RunState.DONE);
-    World.of(Runbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
         .loses("mail")
         .says("look", "sent", false)
         .go()
@@ -142,7 +142,7 @@ final class EvidenceTest {
 
   @Test
   void aProbeThatCannotBeReadAsksAPerson() {
-    World.of(Runbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
         .loses("mail")
         .go()
         .pass(Duration.ofSeconds(20))
@@ -154,12 +154,12 @@ final class EvidenceTest {
   void outputsAreGivenAtTheEndOfTheBody() {
     PinnedRunbook runbook =
         new PinnedRunbook(
-            Kinds.runbook(
+            SampleSteps.runbook(
                 "node-replace",
                 expressions("first", "steps.seen.nodes[0]"),
                 Cover.NONE,
                 action("seen", "look")),
-            Runbooks.of().actions());
+            SampleRunbooks.of().actions());
     World world = World.of(runbook).says("look", "nodes", List.of("n1")).go().ended(RunState.DONE);
     assertThat(world.finish().outputs()).containsEntry("first", "n1");
     assertThat(world.view().outputs()).containsEntry("first", "n1");
@@ -169,13 +169,13 @@ final class EvidenceTest {
   void outputsWithoutAValueFailTheRunAndUndoNothing() {
     PinnedRunbook runbook =
         new PinnedRunbook(
-            Kinds.runbook(
+            SampleSteps.runbook(
                 "node-replace",
                 expressions("first", "steps.seen.nodes[7]"),
                 Cover.NONE,
                 action("a", "cordon"),
                 action("seen", "look")),
-            Runbooks.of().actions());
+            SampleRunbooks.of().actions());
     World world = World.of(runbook).says("look", "nodes", List.of("n1")).go();
     world.hasRan("a").ended(RunState.FAILED);
     assertThat(world.finish().message())
@@ -188,13 +188,13 @@ final class EvidenceTest {
     with.put("node", "it's ${steps.seen.nodes[0]}");
     Step.Finish finish =
         new Step.Finish(
-            Runbooks.head("end", OnFailure.HOLD),
+            SampleRunbooks.head("end", OnFailure.HOLD),
             FinishOutcome.HANDED_OVER,
             new Template("over to you"),
             Optional.of(new Template("node-drain")),
             with);
     World world =
-        World.of(Runbooks.of(action("seen", "look"), finish))
+        World.of(SampleRunbooks.of(action("seen", "look"), finish))
             .says("look", "nodes", List.of("n1"))
             .go()
             .ended(RunState.HANDED_OVER);

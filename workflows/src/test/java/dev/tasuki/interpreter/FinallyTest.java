@@ -1,11 +1,11 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.each;
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.lastly;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.finish;
-import static dev.tasuki.interpreter.Runbooks.onFailure;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
+import static dev.tasuki.interpreter.SampleSteps.each;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.lastly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.FinishOutcome;
@@ -23,7 +23,7 @@ final class FinallyTest {
 
   @Test
   void itRunsWhenTheGroupIsLeft() {
-    World.of(Runbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
+    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
         .go()
         .hasRan("a", "tidy", "b")
         .ended(RunState.DONE);
@@ -31,7 +31,7 @@ final class FinallyTest {
 
   @Test
   void itRunsInItsOrderWhenTheRunUnwinds() {
-    World.of(Runbooks.of(action("first", "cordon"), group("all", lastly(TIDY), A, BROKEN)))
+    World.of(SampleRunbooks.of(action("first", "cordon"), group("all", lastly(TIDY), A, BROKEN)))
         .fails("tokened", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("first", "a", "broken", "a/undo", "tidy", "first/undo")
@@ -40,7 +40,7 @@ final class FinallyTest {
 
   @Test
   void aGroupThatWasLeftHasNothingMoreToTidy() {
-    World.of(Runbooks.of(group("all", lastly(TIDY), A), BROKEN))
+    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), BROKEN))
         .fails("tokened", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("a", "tidy", "broken", "a/undo")
@@ -49,7 +49,7 @@ final class FinallyTest {
 
   @Test
   void aFinishInsideRunsItAndUndoesNothing() {
-    World.of(Runbooks.of(group("all", lastly(TIDY), A, finish(FinishOutcome.DONE))))
+    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A, finish(FinishOutcome.DONE))))
         .go()
         .hasRan("a", "tidy")
         .ended(RunState.DONE);
@@ -57,7 +57,7 @@ final class FinallyTest {
 
   @Test
   void eachItemHasItsOwn() {
-    World.of(Runbooks.of(each("each", "['n1', 'n2']", group("all", lastly(TIDY), A))))
+    World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", group("all", lastly(TIDY), A))))
         .go()
         .hasRan("each.0/a", "each.0/tidy", "each.1/a", "each.1/tidy")
         .ended(RunState.DONE);
@@ -66,7 +66,7 @@ final class FinallyTest {
   @Test
   void oneThatFailsIsADebtForWhichTheRunIsHeldAtItsEnd() {
     World world =
-        World.of(Runbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
+        World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
             .fails("unmail", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("a", "tidy", "b")
@@ -77,7 +77,7 @@ final class FinallyTest {
 
   @Test
   void oneThatFailsWhileUnwindingDoesNotStopTheUnwinding() {
-    World.of(Runbooks.of(A, group("all", lastly(TIDY), BROKEN)))
+    World.of(SampleRunbooks.of(A, group("all", lastly(TIDY), BROKEN)))
         .fails("tokened", RunbookError.TARGET_DENIED)
         .fails("unmail", RunbookError.TARGET_DENIED)
         .go()
@@ -90,7 +90,7 @@ final class FinallyTest {
 
   @Test
   void anAbortThatLeavesThingsDoesNotRunIt() {
-    World.of(Runbooks.of(group("all", lastly(TIDY), A)))
+    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A)))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .abort("a", false)
@@ -100,7 +100,8 @@ final class FinallyTest {
 
   @Test
   void aDiagnosisHasNothingToTidy() {
-    new World(Runbooks.of(group("all", lastly(TIDY), action("seen", "look"), A)), Mode.DIAGNOSE)
+    new World(
+            SampleRunbooks.of(group("all", lastly(TIDY), action("seen", "look"), A)), Mode.DIAGNOSE)
         .go()
         .hasRan()
         .ended(RunState.DONE);

@@ -1,9 +1,9 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static dev.tasuki.interpreter.Seen.covers;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class GateTest {
   private static World gatedDrain() {
     return World.of(
-        Runbooks.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain"))));
+        SampleRunbooks.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain"))));
   }
 
   @Test
@@ -64,7 +64,7 @@ final class GateTest {
   @Test
   void aDenialMayBeLeftBehindWhereTheGateSaysSo() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 gatedGroup("act", OnDenied.CONTINUE, action("drain", "drain")),
                 action("cordon", "cordon")))
         .go()
@@ -109,7 +109,7 @@ final class GateTest {
     // The checker lets no clock into inputs; the machine does not rest on that.
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup("act", with(action("drain", "drain"), "since", "${string(now)}"))))
             .go()
             .pass(Duration.ofMinutes(5));
@@ -133,7 +133,7 @@ final class GateTest {
   void inputsThatDependOnAStepInsideAreShownAsKnownLater() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup(
                         "act",
                         action("cordon", "cordon"),
@@ -160,7 +160,7 @@ final class GateTest {
 
   @Test
   void aGateOnOneActionCoversIt() {
-    World.of(Runbooks.of(gated(action("drain", "drain"))))
+    World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
         .go()
         .askedAt("drain", 1)
         .approve(World.HANAKO)

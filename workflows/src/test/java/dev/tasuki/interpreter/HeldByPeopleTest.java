@@ -1,12 +1,12 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.undoneBy;
-import static dev.tasuki.interpreter.Runbooks.until;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.undoneBy;
+import static dev.tasuki.interpreter.SampleRunbooks.until;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
@@ -51,7 +51,7 @@ class HeldByPeopleTest {
   @Test
   void aRetryRunsWithTheInputsThatAPersonChangedUnderANewToken() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon")))
             .fails("cordon", RunbookError.TARGET_NOT_FOUND)
             .go();
     assertThat(world.view().held().getFirst().changeable()).containsExactly("node");
@@ -68,7 +68,7 @@ class HeldByPeopleTest {
   @Test
   void everyInputsThatAStepMayHaveChangedSomethingWithAreTakenBack() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go();
@@ -79,7 +79,7 @@ class HeldByPeopleTest {
   @Test
   void inputsThatNeverRanAreNotTakenBack() {
     World world =
-        World.of(Runbooks.of(gated(action("cordon", "cordon"))))
+        World.of(SampleRunbooks.of(gated(action("cordon", "cordon"))))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .approve(World.HANAKO);
@@ -91,7 +91,7 @@ class HeldByPeopleTest {
   @Test
   void underAGateChangedInputsAreAskedAnewAndWhoChangedThemDoesNotDecide() {
     World world =
-        World.of(Runbooks.of(gated(action("drain", "drain"))))
+        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
             .fails("drain", RunbookError.TARGET_DENIED)
             .go()
             .approve(World.HANAKO);
@@ -108,7 +108,7 @@ class HeldByPeopleTest {
 
   @Test
   void aLostAttemptThatIsRepeatedBlindlyKeepsItsInputs() {
-    World token = World.of(Runbooks.of(action("t", "tokened")));
+    World token = World.of(SampleRunbooks.of(action("t", "tokened")));
     for (int i = 0; i < 30; i++) {
       token.loses("tokened");
     }
@@ -120,7 +120,10 @@ class HeldByPeopleTest {
   @Test
   void whereTheEffectCannotBeLookedForOtherInputsSayThatItDidNotHappen() {
     World world =
-        World.of(Runbooks.of(action("mail", "mail"))).loses("mail").go().pass(Duration.ofHours(1));
+        World.of(SampleRunbooks.of(action("mail", "mail")))
+            .loses("mail")
+            .go()
+            .pass(Duration.ofHours(1));
     other(world, "mail", "n2").ended(RunState.DONE);
     assertThat(nodes(world, "mail")).containsExactly("n1", "n2");
   }
@@ -129,7 +132,7 @@ class HeldByPeopleTest {
   void whatAFailedReadIsGivenByHandIsReadLater() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("seen", "look"),
                     with(action("more", "tokened"), "x", "${steps.seen.count}")))
             .fails("look", RunbookError.TARGET_DENIED)
@@ -150,7 +153,7 @@ class HeldByPeopleTest {
   @Test
   void whatWasDoneByHandNeedsAProofAndCanBeTakenBack() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go();
@@ -167,7 +170,7 @@ class HeldByPeopleTest {
     Step.Action renewed = until("renewed", "result.ok", "0s", "5m", OnTimeout.HOLD);
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("renew", "cordon"), with(renewed, "update", "${steps.renew.update}")))
             .says("cordon", "update", "u1")
             .says("look", "broken", "evicting took too long")
@@ -183,7 +186,7 @@ class HeldByPeopleTest {
   void aReadThatGivesUpOnNoChangeOfTheRunSaysOnlyWhy() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("seen", "look"),
                     with(
                         until("ready", "result.ok", "0s", "5m", OnTimeout.HOLD),
@@ -198,7 +201,7 @@ class HeldByPeopleTest {
   @Test
   void anAssertIsNeitherSkippedNorDoneByHand() {
     World world =
-        World.of(Runbooks.of(check("few", "false", OnFailure.HOLD)))
+        World.of(SampleRunbooks.of(check("few", "false", OnFailure.HOLD)))
             .go()
             .heldAt("few", "retry", "undo", "abort");
     world.refused(world.order(WayOn.DONE, "few", false), RunbookError.NOT_HELD);
@@ -212,12 +215,12 @@ class HeldByPeopleTest {
     Step own = with(action("back", "mail"), "node", "${input.node}");
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup(
                         "act",
-                        Kinds.group(
+                        SampleSteps.group(
                             "in",
-                            Kinds.lastly(tidy, late),
+                            SampleSteps.lastly(tidy, late),
                             action("cordon", "cordon"),
                             undoneBy(action("drain", "drain"), own)))))
             .go();
@@ -254,17 +257,18 @@ class HeldByPeopleTest {
   void whatComesFinallyInALoopThatIsNotKnownYetIsListedOnceForAll() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup(
                         "act",
                         action("cordon", "cordon"),
                         action("seen", "look"),
-                        Kinds.each(
+                        SampleSteps.each(
                             "each",
                             "steps.seen.nodes",
-                            Kinds.group(
+                            SampleSteps.group(
                                 "one",
-                                Kinds.lastly(with(action("tidy", "tokened"), "node", "${node}")),
+                                SampleSteps.lastly(
+                                    with(action("tidy", "tokened"), "node", "${node}")),
                                 with(action("read", "look"), "node", "${node}"))))))
             .says("look", "nodes", List.of("a", "b"))
             .go();

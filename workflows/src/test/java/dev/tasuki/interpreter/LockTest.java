@@ -1,10 +1,10 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.gated;
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.locked;
-import static dev.tasuki.interpreter.Kinds.together;
-import static dev.tasuki.interpreter.Runbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleSteps.gated;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.locked;
+import static dev.tasuki.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.LockNews;
@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 final class LockTest {
   private static final String NODES = "prod-a/nodes";
   private static final PinnedRunbook LOCKED =
-      Runbooks.of(group("act", locked("nodes"), action("a", "cordon")));
+      SampleRunbooks.of(group("act", locked("nodes"), action("a", "cordon")));
   private static final PinnedRunbook GATED =
-      Runbooks.of(
+      SampleRunbooks.of(
           group("act", gated(locked("nodes")), action("a", "cordon"), action("b", "drain")));
 
   @Test
@@ -103,7 +103,7 @@ final class LockTest {
   void anUnknownStepOfARunThatLostItsLockIsRepeatedOnlyUnderIt() {
     Step.Action asking = action("a", "mail");
     World world =
-        World.of(Runbooks.of(group("act", locked("nodes"), asking)))
+        World.of(SampleRunbooks.of(group("act", locked("nodes"), asking)))
             .loses("mail")
             .go()
             .pass(Duration.ofSeconds(20));
@@ -152,7 +152,7 @@ final class LockTest {
   void aRunOfWhichOneBranchWorksKeepsItsLock() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     group(
                         "act",
                         locked("nodes"),

@@ -1,8 +1,8 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.timeout;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -21,7 +21,7 @@ final class LostAttemptTest {
 
   @Test
   void whatIsSafeIsRepeatedAfterSettlingWithTheSameTokenAndTheHint() {
-    World world = World.of(Runbooks.of(action("cordon", "cordon"))).loses("cordon").go();
+    World world = World.of(SampleRunbooks.of(action("cordon", "cordon"))).loses("cordon").go();
     world.state("cordon", StepState.UNKNOWN).hasRan("cordon");
     world.pass(SETTLE.minusSeconds(1)).hasRan("cordon");
     world.pass(Duration.ofSeconds(1)).hasRan("cordon", "cordon").ended(RunState.DONE);
@@ -32,7 +32,8 @@ final class LostAttemptTest {
 
   @Test
   void whatTakesATokenIsRepeatedWithTheSameOne() {
-    World world = World.of(Runbooks.of(action("t", "tokened"))).loses("tokened").go().pass(SETTLE);
+    World world =
+        World.of(SampleRunbooks.of(action("t", "tokened"))).loses("tokened").go().pass(SETTLE);
     world.hasRan("t", "t").ended(RunState.DONE);
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1));
   }
@@ -42,7 +43,7 @@ final class LostAttemptTest {
     TreeMap<String, Object> output = new TreeMap<>();
     output.put("instance", "i-2");
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .loses("replace")
             .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(output, true)))
             .go()
@@ -53,7 +54,7 @@ final class LostAttemptTest {
 
   @Test
   void whatTheProbeFoundNotToHaveHappenedIsRepeated() {
-    World.of(Runbooks.of(gated(action("replace", "replace"))))
+    World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
         .loses("replace")
         .probes("replace", new ProbeAnswer.DidNotHappen("no activity has our mark"))
         .go()
@@ -66,7 +67,7 @@ final class LostAttemptTest {
   @Test
   void nothingIsProbedBeforeItHasSettled() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .loses("replace")
             .go()
             .approve(World.HANAKO)
@@ -77,7 +78,7 @@ final class LostAttemptTest {
   @Test
   void aPersonIsAskedWhereTheProbeCannotTell() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .loses("replace")
             .probes("replace", new ProbeAnswer.CannotTell("two marks"))
             .go()
@@ -92,7 +93,7 @@ final class LostAttemptTest {
   @Test
   void aPersonIsAskedWhereTheProbeFails() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .loses("replace")
             .fails("replace/probe", RunbookError.TARGET_DENIED)
             .go()
@@ -106,7 +107,8 @@ final class LostAttemptTest {
 
   @Test
   void whatCannotBeLookedForIsRepeatedOnlyByAPerson() {
-    World world = World.of(Runbooks.of(action("mail", "mail"))).loses("mail").go().pass(SETTLE);
+    World world =
+        World.of(SampleRunbooks.of(action("mail", "mail"))).loses("mail").go().pass(SETTLE);
     world.heldAt("mail", "done", "retry", "undo", "abort").pass(Duration.ofDays(3)).hasRan("mail");
     world.retry("mail").hasRan("mail", "mail").ended(RunState.DONE);
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1));
@@ -114,7 +116,7 @@ final class LostAttemptTest {
 
   @Test
   void anUnansweredRequestIsAsUnknownAsALostWorker() {
-    World.of(Runbooks.of(action("mail", "mail")))
+    World.of(SampleRunbooks.of(action("mail", "mail")))
         .fails("mail", RunbookError.OUTCOME_UNKNOWN)
         .go()
         .pass(SETTLE)
@@ -124,7 +126,7 @@ final class LostAttemptTest {
   @Test
   void whatNeverStartedIsScheduledAgainWithoutAProbe() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .neverStarts("replace")
             .go()
             .approve(World.HANAKO);
@@ -135,7 +137,7 @@ final class LostAttemptTest {
 
   @Test
   void aLostAttemptWhoseTimeIsUpIsNotRepeatedButAskedAbout() {
-    World.of(Runbooks.of(timeout(action("cordon", "cordon"), "10s")))
+    World.of(SampleRunbooks.of(timeout(action("cordon", "cordon"), "10s")))
         .loses("cordon")
         .go()
         .pass(SETTLE)
@@ -146,7 +148,7 @@ final class LostAttemptTest {
   @Test
   void passingTroubleIsRepeatedWithGrowingPauses() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon")))
             .fails("cordon", RunbookError.TARGET_TRANSIENT)
             .fails("cordon", RunbookError.TARGET_UNSENT)
             .go();
@@ -158,7 +160,7 @@ final class LostAttemptTest {
   @Test
   void aThrottledStepWaitsAsLongAsTheTargetAsks() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon")))
             .throttled("cordon", Duration.ofSeconds(45))
             .go();
     world.pass(Duration.ofSeconds(44)).hasRan("cordon");
@@ -167,7 +169,7 @@ final class LostAttemptTest {
 
   @Test
   void passingTroubleEndsWithTheStepsTime() {
-    World world = World.of(Runbooks.of(timeout(action("cordon", "cordon"), "10s")));
+    World world = World.of(SampleRunbooks.of(timeout(action("cordon", "cordon"), "10s")));
     for (int i = 0; i < 5; i++) {
       world.fails("cordon", RunbookError.TARGET_TRANSIENT);
     }
@@ -181,7 +183,7 @@ final class LostAttemptTest {
   @Test
   void afterAConflictWhatWasApprovedIsComparedAgain() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .fails("replace", RunbookError.TARGET_CONFLICT)
             .seesUid("replace", "u1")
             .seesUid("replace", "u1")

@@ -1,7 +1,7 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActivityNames;
@@ -29,7 +29,7 @@ final class PatienceTest {
   private static final Person BREAKER = new Person("ken", List.of("@breakers"));
 
   private static World drain(List<String> escalation, Optional<BreakGlass> glass) {
-    return World.of(Runbooks.of(gated(action("drain", "drain"))))
+    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
         .policy(
             new GatePolicy(
                 List.of(List.of("@sre")), HALF_AN_HOUR, Duration.ofHours(1), escalation, glass))
@@ -119,7 +119,7 @@ final class PatienceTest {
   }
 
   private static World containing(String... actions) {
-    return World.of(Runbooks.of(gated(action("drain", "drain"))))
+    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
         .policy(
             new GatePolicy(
                 List.of(List.of("@sre")),
@@ -160,7 +160,7 @@ final class PatienceTest {
   @Test
   void theRunDoesNotEndBeforeItsReviewIsAskedFor() {
     World world =
-        World.of(Runbooks.of(gated(action("drain", "drain"))))
+        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
             .policy(
                 new GatePolicy(
                     List.of(List.of("@sre")),
@@ -179,7 +179,7 @@ final class PatienceTest {
 
   @Test
   void whatCannotBeTakenBackIsApprovedByTypingTheName() {
-    World world = World.of(Runbooks.of(gated(action("wipe", "wipe")))).go();
+    World world = World.of(SampleRunbooks.of(gated(action("wipe", "wipe")))).go();
     assertThat(question(world).confirm()).isEqualTo("prod-a");
     world.refused(world.decision(World.HANAKO, Verdict.APPROVE), RunbookError.CONFIRMATION_MISSING);
     world.refused(typed(world, "prod-b"), RunbookError.CONFIRMATION_MISSING);
@@ -188,7 +188,7 @@ final class PatienceTest {
 
   @Test
   void aDenialNeedsNothingTyped() {
-    World.of(Runbooks.of(gated(action("wipe", "wipe"))))
+    World.of(SampleRunbooks.of(gated(action("wipe", "wipe"))))
         .go()
         .deny(World.HANAKO)
         .hasRan()

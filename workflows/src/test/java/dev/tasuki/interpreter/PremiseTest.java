@@ -1,12 +1,12 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.locked;
-import static dev.tasuki.interpreter.Kinds.onPremise;
-import static dev.tasuki.interpreter.Kinds.withGuard;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.locked;
+import static dev.tasuki.interpreter.SampleSteps.onPremise;
+import static dev.tasuki.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.Step;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class PremiseTest {
   /** What it rests on is read by the action {@code look}; nothing else in these runbooks looks. */
   private static PinnedRunbook ill(Step... steps) {
-    return onPremise(withGuard(Runbooks.of(steps), "ill"), "ill");
+    return onPremise(withGuard(SampleRunbooks.of(steps), "ill"), "ill");
   }
 
   private static final PinnedRunbook REPLACE =
@@ -165,7 +165,8 @@ final class PremiseTest {
 
   @Test
   void aQuestionThatIsAskedAfterTheAlertIsOverSaysSoFromTheBeginning() {
-    World world = World.alerted(Runbooks.of(action("first", "look"), gated(action("d", "drain"))));
+    World world =
+        World.alerted(SampleRunbooks.of(action("first", "look"), gated(action("d", "drain"))));
     world.hangs("look").go().alertResolved().answers("look", "ok", true).askedAt("d", 1);
     assertThat(world.view().questions().getFirst().differences())
         .singleElement()

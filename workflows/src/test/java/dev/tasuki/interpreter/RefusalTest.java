@@ -1,10 +1,10 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.timeout;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.timeout;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.interpreter.protocol.CallFailure;
@@ -28,7 +28,7 @@ final class RefusalTest {
   @Test
   void whatWasRefusedIsNoChangeAndIsNotTakenBack() {
     World world =
-        World.of(Runbooks.of(action("a", "cordon"), action("b", "cordon")))
+        World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "cordon")))
             .says("cordon", "changed", true)
             .refuses("cordon", RunbookError.TARGET_DENIED, "the API server answered 403")
             .go();
@@ -39,7 +39,7 @@ final class RefusalTest {
   @Test
   void whatWasLostBeforeARefusalMayStillHaveHappened() {
     World world =
-        World.of(Runbooks.of(action("t", "tokened")))
+        World.of(SampleRunbooks.of(action("t", "tokened")))
             .loses("tokened")
             .refuses("tokened", RunbookError.TARGET_DENIED, "no")
             .go()
@@ -52,7 +52,7 @@ final class RefusalTest {
 
   @Test
   void aRunThatAnOlderBuildBeganTakesBackWhatWasRefused() {
-    World.of(Runbooks.of(action("a", "cordon")))
+    World.of(SampleRunbooks.of(action("a", "cordon")))
         .refuses("cordon", RunbookError.TARGET_DENIED, "no")
         .goBy(1)
         .abort("", true)
@@ -62,7 +62,7 @@ final class RefusalTest {
   @Test
   void anInputThatKeepsTheQuestionFromBeingAskedCanBeMended() {
     World world =
-        World.of(Runbooks.of(gated(action("drain", "drain"))))
+        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
             .refuses("drain/look", RunbookError.TARGET_INVALID, "it needs \"force: true\"")
             .go()
             .heldAt("drain", "retry", "undo", "abort");
@@ -75,7 +75,9 @@ final class RefusalTest {
   @Test
   void insideAGroupTheStepIsHeldThatKeepsTheQuestionFromBeingAsked() {
     World world =
-        World.of(Runbooks.of(gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
+        World.of(
+                SampleRunbooks.of(
+                    gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
             .refuses("drain/look", RunbookError.TARGET_INVALID, "it needs \"force: true\"")
             .go()
             .heldAt("drain", "retry", "undo", "abort");
@@ -87,7 +89,9 @@ final class RefusalTest {
   @Test
   void aStepThatKeepsAQuestionFromBeingAskedIsTriedAgainAsItIsOrGivenUp() {
     World world =
-        World.of(Runbooks.of(gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
+        World.of(
+                SampleRunbooks.of(
+                    gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
             .refuses("drain/look", RunbookError.TARGET_DENIED, "no")
             .refuses("drain/look", RunbookError.TARGET_DENIED, "no")
             .go()
@@ -100,7 +104,7 @@ final class RefusalTest {
   void whoChangesAnInputIsToldWhichStepsKeepIt() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     with(action("a", "cordon"), "node", "${target.name}"),
                     with(action("b", "cordon"), "node", "${target.name}"),
                     with(action("c", "cordon"), "node", "n7")))
@@ -125,7 +129,7 @@ final class RefusalTest {
             Optional.empty(),
             Optional.of(hint));
     World world =
-        World.of(Runbooks.of(timeout(action("drain", "drain"), "1m"))).hangs("drain").go();
+        World.of(SampleRunbooks.of(timeout(action("drain", "drain"), "1m"))).hangs("drain").go();
     world.pass(Duration.ofMinutes(1)).ends("drain", cutOff).pass(Duration.ofMinutes(1));
     assertThat(world.view().held().getFirst().why()).contains("shop/db-0 waits for budget db");
   }

@@ -1,12 +1,12 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.onFailure;
-import static dev.tasuki.interpreter.Runbooks.until;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
+import static dev.tasuki.interpreter.SampleRunbooks.until;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Dry runs: everything but the changes. */
 final class RehearsalTest {
   private static World dry(Step... steps) {
-    return new World(Runbooks.of(steps), Mode.DRY_RUN);
+    return new World(SampleRunbooks.of(steps), Mode.DRY_RUN);
   }
 
   private static String detail(World world, String path) {

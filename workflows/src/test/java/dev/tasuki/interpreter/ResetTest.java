@@ -1,9 +1,9 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.undoneBy;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.undoneBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -28,7 +28,8 @@ final class ResetTest {
 
   @Test
   void whatIsSafeIsNotRepeatedBeforeAPersonSaysSo() {
-    World world = World.of(Runbooks.of(action("cordon", "cordon"))).setBack("cordon", RESET).go();
+    World world =
+        World.of(SampleRunbooks.of(action("cordon", "cordon"))).setBack("cordon", RESET).go();
     world.state("cordon", StepState.UNKNOWN).pass(SETTLE.minusSeconds(1));
     assertThat(world.view().held()).isEmpty();
     world.pass(Duration.ofSeconds(1)).heldAt("cordon", "done", "retry", "undo", "abort");
@@ -42,7 +43,9 @@ final class ResetTest {
   @Test
   void oneWordOfAPersonHoldsForEverythingThatMayBeRepeated() {
     World world =
-        World.of(Runbooks.of(action("a", "cordon"), action("b", "tokened"), action("c", "cordon")))
+        World.of(
+                SampleRunbooks.of(
+                    action("a", "cordon"), action("b", "tokened"), action("c", "cordon")))
             .setBack("cordon", RESET)
             .go()
             .pass(SETTLE)
@@ -55,7 +58,10 @@ final class ResetTest {
   @Test
   void aTokenIsNotSentAgainSinceNobodyKnowsWhichOneWasUsedLast() {
     World world =
-        World.of(Runbooks.of(action("t", "tokened"))).setBack("tokened", RESET).go().pass(SETTLE);
+        World.of(SampleRunbooks.of(action("t", "tokened")))
+            .setBack("tokened", RESET)
+            .go()
+            .pass(SETTLE);
     world.hasRan("t").heldAt("t", "done", "retry", "undo", "abort");
     assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     world.retry("t").hasRan("t", "t").ended(RunState.DONE);
@@ -65,7 +71,7 @@ final class ResetTest {
   @Test
   void aProbeLooksForWhateverAnAttemptGroupOfTheLostPartDid() {
     World world =
-        World.of(Runbooks.of(action("replace", "replace")))
+        World.of(SampleRunbooks.of(action("replace", "replace")))
             .setBack("replace", RESET)
             .probes("replace", new ProbeAnswer.DidNotHappen("nothing has our mark"))
             .go()
@@ -87,7 +93,7 @@ final class ResetTest {
   @Test
   void anotherResetIsAskedAboutAnew() {
     World world =
-        World.of(Runbooks.of(action("a", "cordon"), action("b", "drain")))
+        World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "drain")))
             .setBack("cordon", RESET)
             .setBack("drain", "reset, now run-3")
             .go()
@@ -102,7 +108,7 @@ final class ResetTest {
   @Test
   void whatCannotBeLookedForIsAskedAboutEvenAfterTheResetIsAcknowledged() {
     World world =
-        World.of(Runbooks.of(action("a", "cordon"), action("mail", "mail")))
+        World.of(SampleRunbooks.of(action("a", "cordon"), action("mail", "mail")))
             .setBack("cordon", RESET)
             .setBack("mail", RESET)
             .go()
@@ -116,14 +122,17 @@ final class ResetTest {
   @Test
   void whatAPersonSaysDidNotHappenRunsOnce() {
     World world =
-        World.of(Runbooks.of(action("mail", "mail"))).setBack("mail", RESET).go().pass(SETTLE);
+        World.of(SampleRunbooks.of(action("mail", "mail")))
+            .setBack("mail", RESET)
+            .go()
+            .pass(SETTLE);
     world.retry("mail").hasRan("mail", "mail").ended(RunState.DONE);
     assertThat(world.lastCall("mail").cleared()).containsExactly(RESET);
   }
 
   @Test
   void whatTheProbeFindsNeedsNoPerson() {
-    World.of(Runbooks.of(action("replace", "replace")))
+    World.of(SampleRunbooks.of(action("replace", "replace")))
         .setBack("replace", RESET)
         .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(new TreeMap<>(), true)))
         .go()
@@ -135,7 +144,7 @@ final class ResetTest {
   @Test
   void approvalsFromBeforeAreAskedForAnew() {
     World world =
-        World.of(Runbooks.of(gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
             .setBack("replace", RESET)
             .probes("replace", new ProbeAnswer.DidNotHappen("no activity has our mark"))
             .go();
@@ -169,7 +178,7 @@ final class ResetTest {
   void aGateOfAGroupIsAskedAnewForWhatIsStillToCome() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup("act", action("cordon", "cordon"), action("drain", "drain"))))
             .setBack("drain", RESET)
             .go()
@@ -184,7 +193,7 @@ final class ResetTest {
   void undoingStopsAtAResetToo() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     undoneBy(action("cordon", "cordon"), action("back", "uncordon")),
                     action("mail", "mail")))
             .hangs("mail")
@@ -200,7 +209,8 @@ final class ResetTest {
   @Test
   void aRunThatIsOnItsWayOutUndoesWhatMayHaveHappened() {
     World world =
-        World.of(Runbooks.of(undoneBy(action("cordon", "cordon"), action("back", "uncordon"))))
+        World.of(
+                SampleRunbooks.of(undoneBy(action("cordon", "cordon"), action("back", "uncordon"))))
             .setBack("cordon", RESET)
             .go()
             .abort("", true);

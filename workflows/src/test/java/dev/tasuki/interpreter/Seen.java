@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What came of a run, as a test asks for it. */
-abstract class Seen<W> extends Script<W> {
+abstract class Seen<W> extends ScriptedCalls<W> {
   abstract RunView view();
 
   /** Empty while it has not ended. */

@@ -1,9 +1,9 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static dev.tasuki.interpreter.Seen.covers;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ final class StaleApprovalTest {
       "drain did not act, since it is not as it was approved: uid: was \"u1\", is \"u2\"";
 
   private static World gatedDrain() {
-    return World.of(Runbooks.of(gated(action("drain", "drain"))));
+    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))));
   }
 
   private static List<String> differences(World world) {
@@ -165,7 +165,7 @@ final class StaleApprovalTest {
   void ofAChangeWhoseInputWasKnownLaterItsOwnLookIsWhatTheHandChecks() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup(
                         "act",
                         action("cordon", "cordon"),
@@ -203,7 +203,7 @@ final class StaleApprovalTest {
 
   @Test
   void whereALostAttemptDidNotHappenAStaleApprovalIsAskedAgain() {
-    World.of(Runbooks.of(gated(action("replace", "replace"))))
+    World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
         .loses("replace")
         .probes("replace", new ProbeAnswer.DidNotHappen("it runs"))
         .fails("replace", RunbookError.APPROVAL_STALE, SAID)

@@ -1,15 +1,15 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.group;
-import static dev.tasuki.interpreter.Runbooks.onFailure;
-import static dev.tasuki.interpreter.Runbooks.until;
-import static dev.tasuki.interpreter.Runbooks.when;
-import static dev.tasuki.interpreter.Runbooks.with;
-import static dev.tasuki.interpreter.Runbooks.within;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.group;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
+import static dev.tasuki.interpreter.SampleRunbooks.until;
+import static dev.tasuki.interpreter.SampleRunbooks.when;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
@@ -36,7 +36,7 @@ final class StepsTest {
   void stepsRunInOrderAndSeeWhatCameBefore() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("fleet", "look"),
                     group(
                         "inner",
@@ -51,7 +51,7 @@ final class StepsTest {
   @Test
   void whenDecidesWhetherAStepRuns() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 action("fleet", "look"),
                 when(action("cordon", "cordon"), "state.fleet == 'failed'")))
         .go()
@@ -64,7 +64,7 @@ final class StepsTest {
   void aStepThatMayNotHaveRunIsAnOptional() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     when(action("extra", "look"), "false"),
                     with(
                         action("cordon", "cordon"),
@@ -78,7 +78,7 @@ final class StepsTest {
   void diagnoseReadsUntilTheFirstChangeAndTellsTheRest() {
     World world =
         new World(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("fleet", "look"),
                     gatedGroup("act", action("cordon", "cordon")),
                     action("after", "look")),
@@ -93,7 +93,7 @@ final class StepsTest {
   @Test
   void aDefiniteFailureHoldsAndRetryIsANewGroupWithANewToken() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon")))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("cordon", "retry", "skip", "done", "undo", "abort");
@@ -105,7 +105,7 @@ final class StepsTest {
 
   @Test
   void aHeldStepMayBeSkippedWhereNobodyNeedsItsOutput() {
-    World.of(Runbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+    World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
         .fails("cordon", RunbookError.TARGET_NOT_FOUND)
         .go()
         .skip("cordon")
@@ -118,7 +118,7 @@ final class StepsTest {
   void aHeldStepWhoseOutputIsReadLaterCannotBeSkipped() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("cordon", "cordon"),
                     with(action("more", "tokened"), "x", "${steps.cordon.x}")))
             .fails("cordon", RunbookError.TARGET_NOT_FOUND)
@@ -130,7 +130,7 @@ final class StepsTest {
   @Test
   void commandsForAnOlderHoldAreRefused() {
     World world =
-        World.of(Runbooks.of(action("cordon", "cordon")))
+        World.of(SampleRunbooks.of(action("cordon", "cordon")))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go();
@@ -142,7 +142,7 @@ final class StepsTest {
   @Test
   void aFailureThatMayBeLeftBehindIs() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 onFailure(action("cordon", "cordon"), OnFailure.CONTINUE), action("b", "tokened")))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
@@ -154,7 +154,7 @@ final class StepsTest {
   @Test
   void anUnknownOutcomeIsNeverLeftBehind() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 onFailure(action("mail", "mail"), OnFailure.CONTINUE), action("b", "tokened")))
         .loses("mail")
         .go()
@@ -166,7 +166,7 @@ final class StepsTest {
   @Test
   void untilRepeatsTillItHasHeldLongEnough() {
     World world =
-        World.of(Runbooks.of(until("ok", "result.ready", "30s", "5m", OnTimeout.HOLD)))
+        World.of(SampleRunbooks.of(until("ok", "result.ready", "30s", "5m", OnTimeout.HOLD)))
             .says("look", "ready", false)
             .says("look", "ready", true)
             .says("look", "ready", false)
@@ -181,7 +181,7 @@ final class StepsTest {
 
   @Test
   void aReadThatNeverAnsweredIsNotLateButFailed() {
-    World.of(Runbooks.of(until("ok", "result.ready", "0s", "1s", OnTimeout.CONTINUE)))
+    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1s", OnTimeout.CONTINUE)))
         .fails("ok", RunbookError.TARGET_TRANSIENT)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
@@ -189,8 +189,10 @@ final class StepsTest {
 
   @Test
   void untilThatIsLateHoldsOrGoesOn() {
-    World late = World.of(Runbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.HOLD)));
-    World on = World.of(Runbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.CONTINUE)));
+    World late =
+        World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.HOLD)));
+    World on =
+        World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.CONTINUE)));
     for (int i = 0; i < 10; i++) {
       late.says("look", "ready", false);
       on.says("look", "ready", false);
@@ -201,11 +203,11 @@ final class StepsTest {
 
   @Test
   void giveUpFailsAtOnceAndADenialIsNeverNotYet() {
-    World.of(Runbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
+    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
         .says("look", "broken", true)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
-    World.of(Runbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
+    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
         .fails("look", RunbookError.TARGET_DENIED)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
@@ -215,7 +217,7 @@ final class StepsTest {
   void aHeldAssertIsTriedAgainAfterReadingAfresh() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     action("fleet", "look"),
                     check("few", "steps.fleet.ill < 3", OnFailure.HOLD),
                     action("cordon", "cordon")))
@@ -230,7 +232,7 @@ final class StepsTest {
   void aLateGroupStopsWhatRunsInItAndRetryGoesOnThere() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     within(
                         group("act", action("cordon", "cordon"), action("t", "tokened")),
                         "10m",
@@ -247,7 +249,7 @@ final class StepsTest {
   @Test
   void aLateGroupMayUndo() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 within(
                     group(
                         "act",
@@ -266,7 +268,7 @@ final class StepsTest {
   void aRunThatHasUsedUpItsTimeIsHeldBeforeItsNextChange() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     Duration.ofMinutes(30), action("read", "look"), action("cordon", "cordon")))
             .hangs("look")
             .go()
@@ -278,7 +280,7 @@ final class StepsTest {
 
   @Test
   void waitingForPeopleDoesNotCountAsRunning() {
-    World.of(Runbooks.of(Duration.ofMinutes(10), gated(action("drain", "drain"))))
+    World.of(SampleRunbooks.of(Duration.ofMinutes(10), gated(action("drain", "drain"))))
         .go()
         .pass(Duration.ofMinutes(25))
         .approve(World.HANAKO)
@@ -288,7 +290,7 @@ final class StepsTest {
 
   @Test
   void anExpressionWithoutAValueHoldsTheStep() {
-    World.of(Runbooks.of(with(action("cordon", "cordon"), "x", "${steps.nowhere.y}")))
+    World.of(SampleRunbooks.of(with(action("cordon", "cordon"), "x", "${steps.nowhere.y}")))
         .go()
         .hasRan()
         .heldAt("cordon", "retry", "skip", "done", "undo", "abort");
@@ -296,7 +298,7 @@ final class StepsTest {
 
   @Test
   void everyCallAndTimerSaysWhatItIs() {
-    World world = World.of(Runbooks.of(action("cordon", "cordon"))).loses("cordon").go();
+    World world = World.of(SampleRunbooks.of(action("cordon", "cordon"))).loses("cordon").go();
     assertThat(world.made.getFirst().summary()).isEqualTo("cordon n1 · attempt 1");
     assertThat(world.started.getFirst().summary()).isEqualTo("cordon n1 · settle");
   }
@@ -305,7 +307,7 @@ final class StepsTest {
   void theMarkdownTellsAStrangerWhatIsGoingOnAndHowToAnswer() {
     String waiting =
         RunMarkdown.of(
-            World.of(Runbooks.of(action("a", "cordon"), gated(action("drain", "drain"))))
+            World.of(SampleRunbooks.of(action("a", "cordon"), gated(action("drain", "drain"))))
                 .go()
                 .view());
     assertThat(waiting)
@@ -313,7 +315,7 @@ final class StepsTest {
         .contains("tasuki approve " + World.ID + " drain", "@sre or @dba");
     String held =
         RunMarkdown.of(
-            World.of(Runbooks.of(action("a", "cordon")))
+            World.of(SampleRunbooks.of(action("a", "cordon")))
                 .fails("cordon", RunbookError.TARGET_DENIED)
                 .go()
                 .view());
@@ -322,7 +324,7 @@ final class StepsTest {
 
   @Test
   void thePageOfARunHasTheTimesOfItsReaders() {
-    RunView asking = World.of(Runbooks.of(gated(action("drain", "drain")))).go().view();
+    RunView asking = World.of(SampleRunbooks.of(gated(action("drain", "drain")))).go().view();
     Instant until = asking.questions().getFirst().expires();
     String page =
         RunMarkdown.of(new Glance(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));
@@ -337,13 +339,13 @@ final class StepsTest {
   void whatNobodyNamedStandsInTheMarkdownOnlyWhereItKeepsTheRun() {
     World good =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     check("assert-1", "1 < 2", OnFailure.HOLD),
                     check("enough", "2 < 3", OnFailure.HOLD),
                     gated(action("drain", "drain"))))
             .go();
     assertThat(RunMarkdown.of(good.view())).contains("enough", "drain").doesNotContain("assert-1");
-    World held = World.of(Runbooks.of(check("assert-1", "2 < 1", OnFailure.HOLD))).go();
+    World held = World.of(SampleRunbooks.of(check("assert-1", "2 < 1", OnFailure.HOLD))).go();
     assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("assert-1");
   }
 }

@@ -1,17 +1,17 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.block;
-import static dev.tasuki.interpreter.Kinds.choose;
-import static dev.tasuki.interpreter.Kinds.keeping;
-import static dev.tasuki.interpreter.Kinds.pause;
-import static dev.tasuki.interpreter.Kinds.set;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.group;
-import static dev.tasuki.interpreter.Runbooks.until;
-import static dev.tasuki.interpreter.Runbooks.with;
-import static dev.tasuki.interpreter.Runbooks.within;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.group;
+import static dev.tasuki.interpreter.SampleRunbooks.until;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.within;
+import static dev.tasuki.interpreter.SampleSteps.block;
+import static dev.tasuki.interpreter.SampleSteps.choose;
+import static dev.tasuki.interpreter.SampleSteps.keeping;
+import static dev.tasuki.interpreter.SampleSteps.pause;
+import static dev.tasuki.interpreter.SampleSteps.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
@@ -28,7 +28,7 @@ final class ThinkingTest {
   void whatIsNamedKeepsItsKindAndIsReadLater() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     set("limit", "duration('90m')"),
                     set("twice", "[vars.limit, vars.limit + vars.limit]"),
                     check("sane", "vars.twice[1] == duration('3h')", OnFailure.UNDO),
@@ -40,7 +40,7 @@ final class ThinkingTest {
 
   @Test
   void aWaitIsATimerThatPeopleCanRead() {
-    World world = World.of(Runbooks.of(pause("7d"), action("a", "cordon"))).go();
+    World world = World.of(SampleRunbooks.of(pause("7d"), action("a", "cordon"))).go();
     world.hasRan().state("pause", StepState.WAITING);
     assertThat(world.started.getFirst().summary()).contains("waits until 2026-11-29T09:00:00Z");
     world.pass(Duration.ofDays(7)).hasRan("a").ended(RunState.DONE);
@@ -48,25 +48,27 @@ final class ThinkingTest {
 
   @Test
   void aWaitForAMomentThatHasPassedIsOver() {
-    World.of(Runbooks.of(pause("${run.started}"), action("a", "cordon"))).go().ended(RunState.DONE);
+    World.of(SampleRunbooks.of(pause("${run.started}"), action("a", "cordon")))
+        .go()
+        .ended(RunState.DONE);
   }
 
   @Test
   void aWaitBeyondFourHundredDaysIsHeld() {
-    World.of(Runbooks.of(pause("401d"))).go().heldAt("pause", "retry", "undo", "abort");
+    World.of(SampleRunbooks.of(pause("401d"))).go().heldAt("pause", "retry", "undo", "abort");
   }
 
   @Test
   void aWaitInAGroupThatRanLateGoesOnToTheSameMoment() {
     World world =
-        World.of(Runbooks.of(within(group("all", pause("1h")), "40m", OnTimeout.HOLD))).go();
+        World.of(SampleRunbooks.of(within(group("all", pause("1h")), "40m", OnTimeout.HOLD))).go();
     world.pass(Duration.ofMinutes(50)).heldAt("all", "retry", "undo", "abort");
     world.retry("all").pass(Duration.ofMinutes(10)).ended(RunState.DONE);
   }
 
   @Test
   void theTimeOfAWaitDoesNotCountForMaxDuration() {
-    World.of(Runbooks.of(Duration.ofHours(2), pause("3d"), action("a", "cordon")))
+    World.of(SampleRunbooks.of(Duration.ofHours(2), pause("3d"), action("a", "cordon")))
         .go()
         .pass(Duration.ofDays(3))
         .hasRan("a")
@@ -76,7 +78,7 @@ final class ThinkingTest {
   @Test
   void theFirstCaseThatHoldsIsTaken() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 choose("pick", "1 < 2", action("a", "cordon"), action("b", "cordon")),
                 choose("again", "1 > 2", action("c", "cordon"), action("d", "cordon"))))
         .go()
@@ -89,7 +91,7 @@ final class ThinkingTest {
   void aBlockSeesOnlyItsParametersAndGivesItsOutputs() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     set("node", "'n7'"),
                     block(
                         "prepare",
@@ -109,7 +111,7 @@ final class ThinkingTest {
   void aGateKnowsWhatABlockInsideWillDo() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     gatedGroup(
                         "act",
                         block(
@@ -128,7 +130,7 @@ final class ThinkingTest {
   void onlyWhatIsKeptIsTheOutput() {
     World world =
         World.of(
-                Runbooks.of(
+                SampleRunbooks.of(
                     keeping(action("seen", "look"), "first", "result.nodes[0]"),
                     with(action("a", "cordon"), "node", "${steps.seen.first}")))
             .says("look", "nodes", List.of("n4", "n5"))
@@ -141,7 +143,7 @@ final class ThinkingTest {
   @Test
   void whatIsKeptIsTheResultOfUntil() {
     World.of(
-            Runbooks.of(
+            SampleRunbooks.of(
                 keeping(
                     until("ready", "result.count == 2", "0s", "5m", OnTimeout.HOLD),
                     "count",

@@ -1,7 +1,7 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.timeout;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -20,7 +20,7 @@ final class TokenTest {
   private static final String RESET = "reset, now run-2";
 
   private static World hanging() {
-    return World.of(Runbooks.of(timeout(action("t", "tokened"), "2h"))).hangs("tokened").go();
+    return World.of(SampleRunbooks.of(timeout(action("t", "tokened"), "2h"))).hangs("tokened").go();
   }
 
   private static World lostAfter(World world, Duration duration) {
@@ -67,7 +67,7 @@ final class TokenTest {
   @Test
   void afterAResetTheTokenCountsAsUsedSinceTheRunBegan() {
     World world =
-        World.of(Runbooks.of(action("look", "look"), action("t", "tokened")))
+        World.of(SampleRunbooks.of(action("look", "look"), action("t", "tokened")))
             .hangs("look")
             .setBack("tokened", RESET)
             .go()
@@ -82,7 +82,7 @@ final class TokenTest {
   @Test
   void aLostAttemptDoesNotHideBehindALaterOneThatIsRefused() {
     World world =
-        World.of(Runbooks.of(action("t", "tokened")))
+        World.of(SampleRunbooks.of(action("t", "tokened")))
             .loses("tokened")
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()

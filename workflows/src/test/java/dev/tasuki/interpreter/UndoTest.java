@@ -1,14 +1,14 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Kinds.together;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.finish;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
-import static dev.tasuki.interpreter.Runbooks.onFailure;
-import static dev.tasuki.interpreter.Runbooks.undoneBy;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
+import static dev.tasuki.interpreter.SampleRunbooks.undoneBy;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -36,7 +36,7 @@ final class UndoTest {
   @Test
   void aFailureThatUndoesUnwindsInReverseAndFails() {
     World world =
-        World.of(Runbooks.of(A, B, BROKEN)).fails("tokened", RunbookError.TARGET_DENIED).go();
+        World.of(SampleRunbooks.of(A, B, BROKEN)).fails("tokened", RunbookError.TARGET_DENIED).go();
     world.hasRan("a", "b", "c", "b/undo", "a/undo").ended(RunState.FAILED);
     assertThat(world.view().changes())
         .filteredOn(c -> !c.path().equals("c"))
@@ -48,7 +48,7 @@ final class UndoTest {
   @Test
   void anUndoThatTheCatalogueWantsOrderedWaitsForAPerson() {
     World world =
-        World.of(Runbooks.of(A, action("k", "contain"), BROKEN))
+        World.of(SampleRunbooks.of(A, action("k", "contain"), BROKEN))
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("a", "k", "c")
@@ -61,7 +61,7 @@ final class UndoTest {
   @Test
   void anUndoThatNobodyOrdersIsLeftByAnAbort() {
     World world =
-        World.of(Runbooks.of(A, action("k", "contain"), BROKEN))
+        World.of(SampleRunbooks.of(A, action("k", "contain"), BROKEN))
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .abort("", false)
@@ -72,7 +72,7 @@ final class UndoTest {
 
   @Test
   void aRefusalUndoesWhatWasDone() {
-    World.of(Runbooks.of(A, check("sane", "1 > 2", OnFailure.UNDO)))
+    World.of(SampleRunbooks.of(A, check("sane", "1 > 2", OnFailure.UNDO)))
         .go()
         .hasRan("a", "a/undo")
         .ended(RunState.REFUSED);
@@ -80,7 +80,7 @@ final class UndoTest {
 
   @Test
   void whatReportedNoChangeIsNotUndone() {
-    World.of(Runbooks.of(A, finish(FinishOutcome.REFUSED)))
+    World.of(SampleRunbooks.of(A, finish(FinishOutcome.REFUSED)))
         .changesNothing("cordon")
         .go()
         .hasRan("a")
@@ -89,7 +89,7 @@ final class UndoTest {
 
   @Test
   void whoIsCancelledWhileItRestsForAnotherExecutionUnwindsInThisOne() {
-    World.of(Runbooks.of(A, B))
+    World.of(SampleRunbooks.of(A, B))
         .hangs("cordon")
         .go()
         .rest()
@@ -101,7 +101,7 @@ final class UndoTest {
 
   @Test
   void whatHadSettledWhileItRestedIsKnownToHaveSettledWhenItIsCancelled() {
-    World.of(Runbooks.of(together("both", action("t", "tokened"), action("d", "drain"))))
+    World.of(SampleRunbooks.of(together("both", action("t", "tokened"), action("d", "drain"))))
         .loses("tokened")
         .hangs("drain")
         .go()
@@ -115,12 +115,12 @@ final class UndoTest {
 
   @Test
   void nothingIsUndoneWhileItRestsForAnotherExecution() {
-    World.of(Runbooks.of(A, B)).hangs("cordon").go().rest().ends("cordon").hasRan("a");
+    World.of(SampleRunbooks.of(A, B)).hangs("cordon").go().rest().ends("cordon").hasRan("a");
   }
 
   @Test
   void whatFailedHalfWayIsUndoneToo() {
-    World.of(Runbooks.of(onFailure(A, OnFailure.UNDO)))
+    World.of(SampleRunbooks.of(onFailure(A, OnFailure.UNDO)))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("a", "a/undo")
@@ -129,7 +129,7 @@ final class UndoTest {
 
   @Test
   void whatNeverStartedIsNotUndone() {
-    World world = World.of(Runbooks.of(A)).hangs("cordon").go().abort("", true);
+    World world = World.of(SampleRunbooks.of(A)).hangs("cordon").go().abort("", true);
     assertThat(world.cancelled).hasSize(1);
     world
         .ends(
@@ -148,7 +148,7 @@ final class UndoTest {
   @Test
   void anOwnUndoSeesTheInputsThatTheStepRanWith() {
     Step.Action undo = with(action("back", "uncordon"), "node", "${input.node}");
-    World world = World.of(Runbooks.of(undoneBy(A, undo), finish(FinishOutcome.FAILED))).go();
+    World world = World.of(SampleRunbooks.of(undoneBy(A, undo), finish(FinishOutcome.FAILED))).go();
     world.hasRan("a", "a/undo/back").ended(RunState.FAILED);
     assertThat(world.lastCall("uncordon").input()).containsEntry("node", "n1");
   }
@@ -156,7 +156,7 @@ final class UndoTest {
   @Test
   void aPersonMayHaveAHeldRunUndoneAndItFails() {
     World world =
-        World.of(Runbooks.of(A, action("c", "tokened")))
+        World.of(SampleRunbooks.of(A, action("c", "tokened")))
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("c", "retry", "skip", "done", "undo", "abort");
@@ -166,7 +166,7 @@ final class UndoTest {
 
   @Test
   void whatNobodyKnowsIsAskedBeforeAPersonsUndoGoesOn() {
-    World world = World.of(Runbooks.of(A, action("mail", "mail"))).loses("mail").go();
+    World world = World.of(SampleRunbooks.of(A, action("mail", "mail"))).loses("mail").go();
     world
         .pass(Duration.ofSeconds(20))
         .heldAt("mail", "done", "retry", "undo", "abort")
@@ -177,7 +177,7 @@ final class UndoTest {
 
   @Test
   void aDenialUndoesWhatWasDoneBefore() {
-    World.of(Runbooks.of(A, gated(action("drain", "drain"))))
+    World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
         .go()
         .deny(World.HANAKO)
         .hasRan("a", "a/undo")
@@ -186,7 +186,7 @@ final class UndoTest {
 
   @Test
   void aFinishThatIsGoodUndoesNothing() {
-    World.of(Runbooks.of(A, finish(FinishOutcome.NO_ACTION), B))
+    World.of(SampleRunbooks.of(A, finish(FinishOutcome.NO_ACTION), B))
         .go()
         .hasRan("a")
         .ended(RunState.NO_ACTION)
@@ -196,7 +196,7 @@ final class UndoTest {
   @Test
   void anUndoThatFailsIsADebtAndTheOthersAreStillUndone() {
     World world =
-        World.of(Runbooks.of(A, B, finish(FinishOutcome.FAILED)))
+        World.of(SampleRunbooks.of(A, B, finish(FinishOutcome.FAILED)))
             .fails("uncordon", RunbookError.TARGET_DENIED)
             .go();
     world.hasRan("a", "b", "b/undo", "a/undo").heldAt("b/undo", "retry", "done", "abort");
@@ -209,7 +209,7 @@ final class UndoTest {
   @Test
   void aDebtMayBeLeftAndStaysOpen() {
     World world =
-        World.of(Runbooks.of(A, finish(FinishOutcome.FAILED)))
+        World.of(SampleRunbooks.of(A, finish(FinishOutcome.FAILED)))
             .fails("uncordon", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("a/undo", "retry", "done", "abort");
@@ -223,7 +223,7 @@ final class UndoTest {
   @Test
   void anAbortWhileAChangeIsUnderWayWaitsForItsOutcomeBeforeItUndoes() {
     World world =
-        World.of(Runbooks.of(gatedGroup("act", A, action("drain", "drain"), B)))
+        World.of(SampleRunbooks.of(gatedGroup("act", A, action("drain", "drain"), B)))
             .hangs("drain")
             .go()
             .approve(World.HANAKO);
@@ -241,7 +241,7 @@ final class UndoTest {
   void anAbortAfterALostAttemptFindsOutFirst() {
     TreeMap<String, Object> output = new TreeMap<>();
     World world =
-        World.of(Runbooks.of(A, gated(action("replace", "replace"))))
+        World.of(SampleRunbooks.of(A, gated(action("replace", "replace"))))
             .loses("replace")
             .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(output, true)))
             .go()
@@ -255,7 +255,7 @@ final class UndoTest {
   @Test
   void anAbortAsksFirstWhereNobodyCanFindOut() {
     World world =
-        World.of(Runbooks.of(A, action("mail", "mail")))
+        World.of(SampleRunbooks.of(A, action("mail", "mail")))
             .loses("mail")
             .go()
             .abort("", true)
@@ -266,7 +266,7 @@ final class UndoTest {
 
   @Test
   void anAbortOfAStepWithUnknownOutcomeUndoesItAsIfItHappened() {
-    World.of(Runbooks.of(A, action("mail", "mail")))
+    World.of(SampleRunbooks.of(A, action("mail", "mail")))
         .loses("mail")
         .go()
         .pass(Duration.ofSeconds(20))
@@ -278,7 +278,7 @@ final class UndoTest {
   @Test
   void anAbortThatLeavesThingsListsWhatIsLeft() {
     World world =
-        World.of(Runbooks.of(A, onFailure(action("drain", "drain"), OnFailure.HOLD)))
+        World.of(SampleRunbooks.of(A, onFailure(action("drain", "drain"), OnFailure.HOLD)))
             .fails("drain", RunbookError.TARGET_DENIED)
             .go()
             .abort("drain", false)
@@ -290,7 +290,7 @@ final class UndoTest {
   @Test
   void aCancelInTemporalUndoesAndAborts() {
     World world =
-        World.of(Runbooks.of(A, gated(action("drain", "drain"))))
+        World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
             .go()
             .askedAt("drain", 1)
             .cancelInTemporal()
@@ -302,7 +302,7 @@ final class UndoTest {
   @Test
   void whoCancelledIsUnknownWhereTheHistoryCannotBeReadAndTheUndoGoesOn() {
     World world =
-        World.of(Runbooks.of(A, gated(action("drain", "drain"))))
+        World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
             .fails("tasuki.canceller", RunbookError.TEMPORAL_UNREACHABLE)
             .go()
             .cancelInTemporal()
@@ -313,7 +313,7 @@ final class UndoTest {
 
   @Test
   void aLostUndoIsRepeatedByItsOwnRule() {
-    World.of(Runbooks.of(A, finish(FinishOutcome.FAILED)))
+    World.of(SampleRunbooks.of(A, finish(FinishOutcome.FAILED)))
         .loses("uncordon")
         .go()
         .pass(Duration.ofSeconds(20))

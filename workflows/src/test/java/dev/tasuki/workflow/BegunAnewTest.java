@@ -12,7 +12,7 @@ import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Until;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Answer;
@@ -39,8 +39,9 @@ final class BegunAnewTest extends OnTestServer {
   private static final String TASK = "people.task";
 
   private static PinnedRunbook runbook() {
-    Step.Action task = Runbooks.with(Runbooks.action("move", TASK), "text", "Move the site.");
-    Step.Action read = Runbooks.action("seen", "look");
+    Step.Action task =
+        SampleRunbooks.with(SampleRunbooks.action("move", TASK), "text", "Move the site.");
+    Step.Action read = SampleRunbooks.action("seen", "look");
     Until until =
         new Until(
             new Expression("result.ready"),
@@ -58,9 +59,9 @@ final class BegunAnewTest extends OnTestServer {
             .cover(read.cover())
             .build();
     PinnedRunbook plain =
-        Runbooks.of(
-            Runbooks.with(task, "who", List.of("@sre")),
-            Runbooks.action("update", "tokened"),
+        SampleRunbooks.of(
+            SampleRunbooks.with(task, "who", List.of("@sre")),
+            SampleRunbooks.action("update", "tokened"),
             waits);
     SortedMap<String, ActionFacts> actions = new TreeMap<>(plain.actions());
     actions.put(TASK, task());

@@ -1,11 +1,11 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Kinds.pause;
-import static dev.tasuki.interpreter.Kinds.set;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.head;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.head;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.pause;
+import static dev.tasuki.interpreter.SampleSteps.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +16,7 @@ import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Answer;
@@ -52,7 +52,7 @@ final class ContinuedRunTest extends OnTestServer {
 
   /** A gate before and after more steps than one history is to hold, and a long wait. */
   private static final PinnedRunbook LONG =
-      Runbooks.of(
+      SampleRunbooks.of(
           gated(action("first", "drain")),
           set("nodes", nodes()),
           new Step.Loop(

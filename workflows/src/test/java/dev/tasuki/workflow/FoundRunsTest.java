@@ -1,11 +1,11 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.StartRecord;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class FoundRunsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
-  private static final PinnedRunbook GATED = Runbooks.of(gated(action("drain", "drain")));
+  private static final PinnedRunbook GATED = SampleRunbooks.of(gated(action("drain", "drain")));
 
   @Test
   void aRunKeepsTheStateInItsTagsUpToDate() throws Exception {

@@ -1,10 +1,10 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Kinds.set;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.head;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.head;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.set;
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
@@ -14,8 +14,8 @@ import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
-import dev.tasuki.interpreter.Kinds;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.interpreter.SampleSteps;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -36,13 +36,13 @@ final class LargeValuesTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:large";
   private static final String LARGE = "x".repeat(300 * 1024);
   private static final PinnedRunbook READS =
-      Runbooks.of(
+      SampleRunbooks.of(
           action("seen", "look"),
           set("copy", "steps.seen.text"),
           check("long", "size(vars.copy) == " + LARGE.length(), OnFailure.UNDO),
           with(action("cordon", "cordon"), "node", "${vars.copy}"));
   private static final PinnedRunbook SAYS =
-      Runbooks.of(with(action("seen", "look"), "text", LARGE), action("cordon", "cordon"));
+      SampleRunbooks.of(with(action("seen", "look"), "text", LARGE), action("cordon", "cordon"));
 
   private final UnsteadyStore store = new UnsteadyStore();
 
@@ -122,7 +122,7 @@ final class LargeValuesTest extends OnTestServer {
 
   private static PinnedRunbook each(int items, String text) {
     String list = IntStream.range(0, items).mapToObj(String::valueOf).toList().toString();
-    return Runbooks.of(
+    return SampleRunbooks.of(
         new Step.Loop(
             head("each", OnFailure.HOLD),
             new Expression(list),
@@ -160,13 +160,13 @@ final class LargeValuesTest extends OnTestServer {
   void aLookAtARunFillsNoStore() {
     PinnedRunbook tells =
         new PinnedRunbook(
-            Kinds.runbook(
+            SampleSteps.runbook(
                 "node-replace",
-                Kinds.expressions("told", "steps.seen.text"),
+                SampleSteps.expressions("told", "steps.seen.text"),
                 Cover.NONE,
                 action("seen", "look"),
                 action("cordon", "cordon")),
-            Runbooks.of().actions());
+            SampleRunbooks.of().actions());
     assertDone(start(tells));
     List<String> before = List.copyOf(store.digests);
     assertThat(stub(ID).query(RunOperations.VIEW, RunView.class).outputs())

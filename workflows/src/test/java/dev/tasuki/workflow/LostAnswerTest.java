@@ -1,10 +1,10 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Runbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.FailureDetails;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 final class LostAnswerTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:lost";
   private static final String CORDON = "cordon";
-  private static final PinnedRunbook CHANGE = Runbooks.of(action(CORDON, CORDON));
+  private static final PinnedRunbook CHANGE = SampleRunbooks.of(action(CORDON, CORDON));
   private static final SortedMap<String, Object> NOTED = new TreeMap<>(Map.of("uid", "u-1"));
 
   @Test

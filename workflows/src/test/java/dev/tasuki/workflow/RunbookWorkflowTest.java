@@ -1,8 +1,8 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.finish;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.workflow.Waiting.What.HOLD;
 import static dev.tasuki.workflow.Waiting.What.MESSAGE;
 import static dev.tasuki.workflow.Waiting.What.QUESTION;
@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.definition.FinishOutcome;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Answer;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 final class RunbookWorkflowTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final PinnedRunbook REPLACE =
-      Runbooks.of(
+      SampleRunbooks.of(
           action("fleet", "look"),
           gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
 
@@ -229,7 +229,7 @@ final class RunbookWorkflowTest extends OnTestServer {
 
   @Test
   void theOutcomeFailedFailsTheWorkflowWithItsName() {
-    WorkflowStub run = start(Runbooks.of(finish(FinishOutcome.FAILED)), false);
+    WorkflowStub run = start(SampleRunbooks.of(finish(FinishOutcome.FAILED)), false);
     assertThatThrownBy(() -> run.getResult(RunOutcome.class))
         .isInstanceOf(WorkflowFailedException.class)
         .cause()

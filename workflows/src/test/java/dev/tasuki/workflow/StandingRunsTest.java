@@ -1,16 +1,16 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.locked;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
-import static dev.tasuki.interpreter.Runbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.attempt.Frozen;
 import dev.tasuki.attempt.Standstill;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -36,9 +36,9 @@ final class StandingRunsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:standing";
   private static final String NEXT = "node-replace:prod-a:next";
   private static final PinnedRunbook CHANGES =
-      Runbooks.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
+      SampleRunbooks.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
   private static final PinnedRunbook LOCKED =
-      Runbooks.of(
+      SampleRunbooks.of(
           group(
               "act", locked("nodes"), action("cordon", "cordon"), gated(action("drain", "drain"))));
 
@@ -115,7 +115,7 @@ final class StandingRunsTest extends OnTestServer {
             Optional.empty(),
             Optional.empty(),
             Optional.of(frozen)));
-    WorkflowStub run = start(Runbooks.of(action("drain", "drain")), ID, false);
+    WorkflowStub run = start(SampleRunbooks.of(action("drain", "drain")), ID, false);
     await(run, view -> view.state() == RunState.HELD);
     temporal.sleep(Duration.ofDays(2).plusMinutes(5));
     assertDone(ID);

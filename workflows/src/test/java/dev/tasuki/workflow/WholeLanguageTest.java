@@ -1,20 +1,20 @@
 package dev.tasuki.workflow;
 
-import static dev.tasuki.interpreter.Kinds.choose;
-import static dev.tasuki.interpreter.Kinds.each;
-import static dev.tasuki.interpreter.Kinds.group;
-import static dev.tasuki.interpreter.Kinds.guarded;
-import static dev.tasuki.interpreter.Kinds.lastly;
-import static dev.tasuki.interpreter.Kinds.locked;
-import static dev.tasuki.interpreter.Kinds.on;
-import static dev.tasuki.interpreter.Kinds.pause;
-import static dev.tasuki.interpreter.Kinds.runs;
-import static dev.tasuki.interpreter.Kinds.sealed;
-import static dev.tasuki.interpreter.Kinds.set;
-import static dev.tasuki.interpreter.Kinds.together;
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.check;
-import static dev.tasuki.interpreter.Runbooks.with;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.check;
+import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.SampleSteps.choose;
+import static dev.tasuki.interpreter.SampleSteps.each;
+import static dev.tasuki.interpreter.SampleSteps.group;
+import static dev.tasuki.interpreter.SampleSteps.guarded;
+import static dev.tasuki.interpreter.SampleSteps.lastly;
+import static dev.tasuki.interpreter.SampleSteps.locked;
+import static dev.tasuki.interpreter.SampleSteps.on;
+import static dev.tasuki.interpreter.SampleSteps.pause;
+import static dev.tasuki.interpreter.SampleSteps.runs;
+import static dev.tasuki.interpreter.SampleSteps.sealed;
+import static dev.tasuki.interpreter.SampleSteps.set;
+import static dev.tasuki.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +24,8 @@ import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.interpreter.Kinds;
-import dev.tasuki.interpreter.Runbooks;
+import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.interpreter.SampleSteps;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -54,13 +54,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class WholeLanguageTest extends OnTestServer {
   private static final RunbookDefinition CHILD =
-      Kinds.runbook(
+      SampleSteps.runbook(
           "child",
-          Kinds.expressions("count", "3"),
+          SampleSteps.expressions("count", "3"),
           Cover.NONE,
           action("c", "cordon"),
           new Step.Ask(
-              Runbooks.head("sure", OnFailure.HOLD),
+              SampleRunbooks.head("sure", OnFailure.HOLD),
               new Template("Sure?"),
               List.of("@sre"),
               List.of(),
@@ -104,7 +104,7 @@ final class WholeLanguageTest extends OnTestServer {
     };
     Step[] all = Arrays.copyOf(steps, steps.length + more.length);
     System.arraycopy(more, 0, all, steps.length, more.length);
-    return Kinds.withChild(Runbooks.of(all), CHILD);
+    return SampleSteps.withChild(SampleRunbooks.of(all), CHILD);
   }
 
   @Test
@@ -142,8 +142,8 @@ final class WholeLanguageTest extends OnTestServer {
   void aChildHearsOfAnAlertThatWasOverBeforeItBegan() throws Exception {
     String id = "node-replace:prod-a:late-child";
     PinnedRunbook runbook =
-        Kinds.withChild(
-            Runbooks.of(pause("7d"), runs("sub", "child", Optional.empty(), true)), CHILD);
+        SampleSteps.withChild(
+            SampleRunbooks.of(pause("7d"), runs("sub", "child", Optional.empty(), true)), CHILD);
     StartRecord asked = record(runbook, id);
     StartRecord record =
         new StartRecord(
@@ -198,7 +198,7 @@ final class WholeLanguageTest extends OnTestServer {
   @Test
   void aSecondRunWaitsForTheLockOfTheFirst() {
     PinnedRunbook runbook =
-        Runbooks.of(
+        SampleRunbooks.of(
             group("act", locked("nodes"), action("cordon", "cordon"), action("drain", "drain")));
     hands.failOnce("drain", RunbookError.TARGET_DENIED);
     String first = "node-replace:prod-a:first";
@@ -221,8 +221,8 @@ final class WholeLanguageTest extends OnTestServer {
   @Test
   void guardsHoldOnAServerToo() throws Exception {
     PinnedRunbook runbook =
-        Kinds.withGuard(
-            Runbooks.of(group("act", guarded("fleet"), action("drain", "drain"))), "fleet");
+        SampleSteps.withGuard(
+            SampleRunbooks.of(group("act", guarded("fleet"), action("drain", "drain"))), "fleet");
     String id = "node-replace:prod-a:guarded";
     start(runbook, id);
     RunView view = await(id, v -> v.state() == RunState.HELD);

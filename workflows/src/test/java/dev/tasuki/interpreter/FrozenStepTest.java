@@ -1,7 +1,7 @@
 package dev.tasuki.interpreter;
 
-import static dev.tasuki.interpreter.Runbooks.action;
-import static dev.tasuki.interpreter.Runbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.Frozen;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class FreezeTest {
+final class FrozenStepTest {
   private static final Instant END = Instant.parse("2026-11-24T09:00:00Z");
   private static final Step.Action A = action("a", "cordon");
 
@@ -32,7 +32,7 @@ final class FreezeTest {
 
   @Test
   void aFrozenChangeIsHeldAndGoesOnByItselfWhenTheFreezeEnds() {
-    World world = World.of(Runbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
     world.heldAt("a", "retry", "skip", "undo", "abort");
     assertThat(world.view().state()).isEqualTo(RunState.HELD);
     world.pass(Duration.ofHours(47)).hasRan("a");
@@ -41,14 +41,14 @@ final class FreezeTest {
 
   @Test
   void whatAFreezeEndsInIsAskedAnewWhereItsApprovalBecameTooOld() {
-    World world = World.of(Runbooks.of(gated(action("b", "drain")))).go();
+    World world = World.of(SampleRunbooks.of(gated(action("b", "drain")))).go();
     world.switchedOff("drain", frozen(false)).approve(World.HANAKO);
     world.pass(Duration.ofDays(2)).askedAt("b", 2).hasRan("b");
   }
 
   @Test
   void aFreezesOwnApproverLetsAStepPassAndTheHandGetsTheWord() {
-    World world = World.of(Runbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
+    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
     world.heldAt("a", "retry", "skip", "pass", "undo", "abort");
     world.pass("a").hasRan("a", "a").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").pass().orElseThrow().body().person())
@@ -58,11 +58,11 @@ final class FreezeTest {
 
   @Test
   void nobodyElseLetsItPassNorDoesWhoAskedForTheRun() {
-    World world = World.of(Runbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
+    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
     CommandRecord order = world.order(WayOn.PASS, "a", false);
     world.refused(by(order, World.STRANGER), RunbookError.NOT_APPROVER);
     world.refused(by(order, World.REQUESTER), RunbookError.REQUESTER_EXCLUDED);
-    World open = World.of(Runbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World open = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
     open.refused(open.order(WayOn.PASS, "a", false), RunbookError.NOT_HELD);
   }
 
@@ -83,7 +83,7 @@ final class FreezeTest {
   @Test
   void aFreezeThatBeganInTheMiddleIsWaitedForAndTheRestFollows() {
     World world =
-        World.of(Runbooks.of(action("b", "cordon"))).switchedOff("cordon", frozen(true)).go();
+        World.of(SampleRunbooks.of(action("b", "cordon"))).switchedOff("cordon", frozen(true)).go();
     world.pass(Duration.ofDays(3)).hasRan("b", "b").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").attempt()).isEqualTo(2);
   }
@@ -91,11 +91,11 @@ final class FreezeTest {
   @Test
   void aFrozenStepMayBeSkippedOrTriedAgainAndNothingComesOfTheEndLater() {
     World world =
-        World.of(Runbooks.of(A, gated(action("b", "drain"))))
+        World.of(SampleRunbooks.of(A, gated(action("b", "drain"))))
             .switchedOff("cordon", frozen(false))
             .go();
     world.skip("a").pass(Duration.ofMinutes(5)).hasRan("a").askedAt("b", 1);
-    World again = World.of(Runbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World again = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
     again.retry("a").hasRan("a", "a").ended(RunState.DONE);
   }
 }

@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What activities come to, as a test says it; what it leaves out goes well. */
-abstract class Script<W> {
+abstract class ScriptedCalls<W> {
   private final SortedMap<String, Deque<Reply>> script = new TreeMap<>();
   private GatePolicy policy =
       new GatePolicy(List.of(List.of("@sre", "@dba")), Duration.ofMinutes(30), Duration.ofHours(1));

@@ -3,8 +3,8 @@ package dev.tasuki.check;
 import dev.tasuki.type.ValueType;
 
 /** Whether a value is a secret, or has one in it. */
-final class Secrets {
-  private Secrets() {}
+final class SecretTypes {
+  private SecretTypes() {}
 
   static boolean in(ValueType type) {
     return switch (type) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The words and keys of the language. */
-final class Words {
+final class Keywords {
   static final SortedMap<String, TargetKind> TARGETS = of(TargetKind.values(), TargetKind::word);
   static final SortedMap<String, OnFailure> ON_FAILURE = of(OnFailure.values(), OnFailure::word);
   static final SortedMap<String, OnTimeout> ON_TIMEOUT = of(OnTimeout.values(), OnTimeout::word);
@@ -54,7 +54,7 @@ final class Words {
           "generic",
           SCHEDULE);
 
-  private Words() {}
+  private Keywords() {}
 
   private static <E> SortedMap<String, E> of(E[] values, Function<E, String> word) {
     SortedMap<String, E> words = new TreeMap<>();

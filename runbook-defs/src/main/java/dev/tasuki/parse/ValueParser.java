@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads values that many keys have: inputs, named expressions, groups of people. */
-final class Values {
-  private Values() {}
+final class ValueParser {
+  private ValueParser() {}
 
   /** Name → JSON value whose strings are templates; what has no value is left out. */
   static SortedMap<String, Object> inputs(MappingReader reader) {
@@ -38,7 +38,7 @@ final class Values {
       FileContext file, List<Entry> entries, String what) {
     SortedMap<String, Expression> expressions = new TreeMap<>();
     for (Entry entry : entries) {
-      Names.checkName(entry.key(), what, file.problems);
+      NameRules.checkName(entry.key(), what, file.problems);
       if (entry.value() instanceof Scalar scalar) {
         expressions.put(entry.name(), new Expression(scalar.text()));
       } else {

@@ -22,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** What expressions see, by where they stand. */
-final class Scopes {
+final class StepScopes {
   private static final ValueType TEXT = new ValueType.Text();
   private static final Structure RUN =
       new Structure(
@@ -48,11 +48,11 @@ final class Scopes {
               new Field("id", TEXT),
               new Field("eks", TEXT)));
 
-  private final Program program;
+  private final TypedDefinition program;
   private final Outputs outputs;
   private final Map<SortedMap<String, ValueType>, TypedExpressions> compiled = new HashMap<>();
 
-  Scopes(Program program) {
+  StepScopes(TypedDefinition program) {
     this.program = program;
     this.outputs = new Outputs(program, this);
   }
@@ -180,7 +180,7 @@ final class Scopes {
       if (spot.slot().kind() == Slot.Kind.UNDO) {
         return spot.around();
       }
-      if (spot != reader && Names.isFrame(spot)) {
+      if (spot != reader && DeclaredNames.isFrame(spot)) {
         return Optional.empty();
       }
     }

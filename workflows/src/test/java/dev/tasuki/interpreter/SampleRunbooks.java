@@ -30,8 +30,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Small runbooks for tests, built by hand, on a catalogue of five actions. */
-public final class Runbooks {
-  private Runbooks() {}
+public final class SampleRunbooks {
+  private SampleRunbooks() {}
 
   public static PinnedRunbook of(Step... steps) {
     return of(Duration.ofHours(2), steps);

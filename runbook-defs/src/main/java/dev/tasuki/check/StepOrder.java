@@ -10,11 +10,11 @@ import java.util.Optional;
  * Which step comes before which, through blocks and loops; unlike {@link
  * dev.tasuki.outline.Outline}, which says what names are seen.
  */
-final class Order {
+final class StepOrder {
   /** Where the ways to two steps part: the steps of one list that they stand in. */
   private record Parting(Spot first, Spot second) {}
 
-  private Order() {}
+  private StepOrder() {}
 
   private static Optional<Parting> parting(Spot one, Spot other) {
     List<Spot> up = one.outwards();

@@ -26,12 +26,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Steps with steps inside, and those that only think, for tests. */
-public final class Kinds {
-  private Kinds() {}
+public final class SampleSteps {
+  private SampleSteps() {}
 
   public static Step.Loop each(String id, String in, int atMost, int stopAfter, Step... steps) {
     return new Step.Loop(
-        Runbooks.head(id, OnFailure.HOLD),
+        SampleRunbooks.head(id, OnFailure.HOLD),
         new Expression(in),
         "node",
         atMost,
@@ -53,7 +53,7 @@ public final class Kinds {
 
   public static Step.Parallel together(String id, Cover cover, Step... branches) {
     return new Step.Parallel(
-        Runbooks.head(id, OnFailure.HOLD),
+        SampleRunbooks.head(id, OnFailure.HOLD),
         List.of(branches),
         cover,
         Optional.empty(),
@@ -62,7 +62,7 @@ public final class Kinds {
 
   public static Step.Choose choose(String id, String when, Step then, Step otherwise) {
     return new Step.Choose(
-        Runbooks.head(id, OnFailure.HOLD),
+        SampleRunbooks.head(id, OnFailure.HOLD),
         List.of(new Step.Case(new Expression(when), Optional.empty(), List.of(then))),
         List.of(otherwise),
         Cover.NONE,
@@ -74,7 +74,7 @@ public final class Kinds {
     SortedMap<String, Object> with = new TreeMap<>();
     with.put("node", given);
     return new Step.Block(
-        Runbooks.head(id, OnFailure.HOLD),
+        SampleRunbooks.head(id, OnFailure.HOLD),
         "some-block",
         with,
         List.of(text("node")),
@@ -99,7 +99,7 @@ public final class Kinds {
 
   public static Step.Set set(String name, String expression) {
     return new Step.Set(
-        Runbooks.head("set-" + name, OnFailure.HOLD), expressions(name, expression));
+        SampleRunbooks.head("set-" + name, OnFailure.HOLD), expressions(name, expression));
   }
 
   public static SortedMap<String, Expression> expressions(String name, String expression) {
@@ -109,7 +109,7 @@ public final class Kinds {
   }
 
   public static Step.Wait pause(String time) {
-    return new Step.Wait(Runbooks.head("pause", OnFailure.HOLD), new Template(time));
+    return new Step.Wait(SampleRunbooks.head("pause", OnFailure.HOLD), new Template(time));
   }
 
   public static Cover lastly(Step... steps) {
@@ -118,7 +118,11 @@ public final class Kinds {
 
   public static Step.Group group(String id, Cover cover, Step... steps) {
     return new Step.Group(
-        Runbooks.head(id, OnFailure.HOLD), List.of(steps), cover, Optional.empty(), OnTimeout.HOLD);
+        SampleRunbooks.head(id, OnFailure.HOLD),
+        List.of(steps),
+        cover,
+        Optional.empty(),
+        OnTimeout.HOLD);
   }
 
   public static Step.Action keeping(Step.Action step, String name, String expression) {
@@ -149,7 +153,7 @@ public final class Kinds {
   }
 
   public static Cover gated(Cover cover) {
-    return cover.with(Runbooks.gate(OnDenied.UNDO));
+    return cover.with(SampleRunbooks.gate(OnDenied.UNDO));
   }
 
   /** A guard that reads, and lets pass what has {@code ok}. */
@@ -162,9 +166,9 @@ public final class Kinds {
             "A guard",
             List.of(),
             List.of(
-                Runbooks.action("seen", "look"),
+                SampleRunbooks.action("seen", "look"),
                 new Step.Assert(
-                    Runbooks.head("assert-1", OnFailure.UNDO),
+                    SampleRunbooks.head("assert-1", OnFailure.UNDO),
                     new Expression("steps.seen.ok"),
                     new Template("the fleet is too small")))));
     return new PinnedRunbook(runbook.definition(), guards, runbook.runbooks(), runbook.actions());
@@ -195,7 +199,7 @@ public final class Kinds {
 
   public static Step.Run runs(String id, String runbook, Optional<ChildMode> mode, boolean await) {
     return new Step.Run(
-        Runbooks.head(id, OnFailure.HOLD),
+        SampleRunbooks.head(id, OnFailure.HOLD),
         new Template(runbook),
         new TreeMap<>(),
         mode,

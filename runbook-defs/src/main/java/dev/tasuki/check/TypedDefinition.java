@@ -25,22 +25,22 @@ import java.util.TreeMap;
  * A definition with what the catalogue and other files say about it: types and risks, without
  * positions.
  */
-final class Program {
+final class TypedDefinition {
   private final Outline outline;
-  private final Names names;
+  private final DeclaredNames names;
   private final List<Parameter> parameters;
   private final SortedMap<String, Expression> outputs;
   private final SortedSet<String> broken;
   private final Catalogue catalogue;
   private final Others others;
-  private final Scopes scopes;
+  private final StepScopes scopes;
   private final CloserTypes closerTypes;
   private final IdentityHashMap<Step, Optional<ContractFacts>> facts = new IdentityHashMap<>();
 
   /** Output types of children by id; there while they are worked out, without fields. */
   private final Map<String, SortedMap<String, ValueType>> children;
 
-  private Program(
+  private TypedDefinition(
       Outline outline,
       List<Parameter> parameters,
       SortedMap<String, Expression> outputs,
@@ -49,31 +49,31 @@ final class Program {
       Others others,
       Map<String, SortedMap<String, ValueType>> children) {
     this.outline = outline;
-    this.names = new Names(outline);
+    this.names = new DeclaredNames(outline);
     this.parameters = parameters;
     this.outputs = outputs;
     this.broken = broken;
     this.catalogue = catalogue;
     this.others = others;
     this.children = children;
-    this.scopes = new Scopes(this);
+    this.scopes = new StepScopes(this);
     this.closerTypes = new CloserTypes(this);
     // In the order of the file, so that no type has to be found through a long chain of others.
     outline.spots().forEach(scopes.outputs()::learn);
   }
 
-  static Program of(
+  static TypedDefinition of(
       RunbookDefinition definition, SortedSet<String> broken, Catalogue catalogue, Others others) {
     return of(definition, broken, catalogue, others, new TreeMap<>());
   }
 
-  private static Program of(
+  private static TypedDefinition of(
       RunbookDefinition definition,
       SortedSet<String> broken,
       Catalogue catalogue,
       Others others,
       Map<String, SortedMap<String, ValueType>> children) {
-    return new Program(
+    return new TypedDefinition(
         Outline.of(definition),
         definition.parameters(),
         definition.outputs(),
@@ -87,7 +87,7 @@ final class Program {
     return outline;
   }
 
-  Names names() {
+  DeclaredNames names() {
     return names;
   }
 
@@ -108,7 +108,7 @@ final class Program {
     return others;
   }
 
-  Scopes scopes() {
+  StepScopes scopes() {
     return scopes;
   }
 
@@ -186,7 +186,7 @@ final class Program {
     child.outputs().keySet().forEach(name -> unknown.put(name, new ValueType.Dyn()));
     children.put(child.id(), unknown);
     SortedMap<String, ValueType> found = new TreeMap<>();
-    Program program = of(child, Collections.emptySortedSet(), catalogue, others, children);
+    TypedDefinition program = of(child, Collections.emptySortedSet(), catalogue, others, children);
     program
         .scopes
         .outputs()

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Steps with nothing but their place; each is named by its id. */
-final class Plan {
-  private Plan() {}
+final class OutlineSteps {
+  private OutlineSteps() {}
 
   private static Step.Head head(String name) {
     return new Step.Head(name, true, Optional.empty(), Optional.empty(), OnFailure.HOLD);

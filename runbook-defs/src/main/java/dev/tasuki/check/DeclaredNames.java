@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  * Steps and variables by name. A block is a frame: its names are its own, and may also stand around
  * it.
  */
-final class Names {
+final class DeclaredNames {
   private record Named(Spot spot, Optional<Spot> frame) {}
 
   private final Map<String, List<Named>> steps = new TreeMap<>();
   private final Map<String, List<Named>> variables = new TreeMap<>();
 
-  Names(Outline outline) {
+  DeclaredNames(Outline outline) {
     for (Spot spot : outline.spots()) {
       Named named = new Named(spot, Outline.block(spot));
       if (spot.step().head().named()) {

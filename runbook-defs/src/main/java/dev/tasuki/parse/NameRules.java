@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** How things are named: {@code camelCase} what expressions read, {@code kebab-case} files. */
-final class Names {
+final class NameRules {
   private static final Pattern CAMEL = Pattern.compile("[a-z][A-Za-z0-9]{0,62}");
   private static final Pattern KEBAB = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
   private static final int LONGEST_ID = 63;
@@ -46,7 +46,7 @@ final class Names {
           "input",
           "now");
 
-  private Names() {}
+  private NameRules() {}
 
   /** Whether the name may be used in expressions; a problem if not. */
   static boolean checkName(Scalar name, String what, Problems problems) {
