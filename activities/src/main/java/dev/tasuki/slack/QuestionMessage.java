@@ -178,7 +178,7 @@ final class QuestionMessage {
     List<String> lines = new ArrayList<>();
     if (!question.differences().isEmpty()) {
       lines.add(messages.text("question.differences"));
-      question.differences().forEach(d -> lines.add("• " + SlackText.line(d, LONGEST)));
+      question.differences().forEach(d -> lines.add("• " + effect(d, LONGEST)));
     }
     return lines;
   }
@@ -222,7 +222,7 @@ final class QuestionMessage {
     lines.add(
         messages.text(
             "step.undo",
-            SlackText.line(step.undo(), LONGEST),
+            effect(step.undo(), LONGEST),
             messages.text("fidelity." + fidelity(step))));
     return lines;
   }

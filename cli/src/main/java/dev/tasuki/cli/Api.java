@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import dev.tasuki.api.ApiProblem;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.TerminalText;
@@ -29,17 +31,11 @@ final class Api {
 
   private final URI base;
   private final String token;
-  private final Texts texts;
+  private final Messages texts;
   private final Locale language;
   private final HttpClient client = HttpClient.newBuilder().connectTimeout(CONNECT).build();
 
-  /** The command's own texts. */
-  @FunctionalInterface
-  interface Texts {
-    String text(String key, Object... arguments);
-  }
-
-  Api(URI base, String token, Texts texts, Locale language) {
+  Api(URI base, String token, Messages texts, Locale language) {
     this.base = base;
     this.token = token;
     this.texts = texts;
@@ -128,7 +124,7 @@ final class Api {
             .append(": ")
             .append(error.map(known -> ErrorText.of(known, detail, language)).orElse(detail));
     for (String line : problem.get().differences()) {
-      message.append("\n  ").append(TerminalText.line(line));
+      message.append("\n  ").append(TerminalText.line(Sentences.in(line, language)));
     }
     return new CliException(code, message.toString());
   }

@@ -28,7 +28,7 @@ abstract class ApplicationCommand extends TerminalCommand {
                     () ->
                         new CliException(
                             ExitCode.WRONG_USAGE, text("config.missing", program().module())));
-    JavaRoom room = new JavaRoom(terminal(), this::text);
+    JavaRoom room = new JavaRoom(terminal(), messages());
     return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
   }
 

@@ -126,7 +126,7 @@ final class BundleCommand extends LibraryCommand {
     String of =
         commit.orElseGet(
             () ->
-                new Checkout(this::text)
+                new Checkout(messages())
                     .commit(folders, sources.stream().map(s -> Path.of(s.file())).toList()));
     Bundle bundle = Bundle.of(of, terminal().clock().instant(), packing.texts());
     String text = BundleFile.write(bundle, signer(keyFile, id));

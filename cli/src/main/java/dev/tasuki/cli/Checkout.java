@@ -1,5 +1,6 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.message.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,9 @@ import java.util.TreeSet;
 
 /** The commit that files are of, if they are exactly what git has there. */
 final class Checkout {
-  private final Api.Texts texts;
+  private final Messages texts;
 
-  Checkout(Api.Texts texts) {
+  Checkout(Messages texts) {
     this.texts = texts;
   }
 

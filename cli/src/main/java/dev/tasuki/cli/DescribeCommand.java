@@ -49,7 +49,7 @@ final class DescribeCommand extends LibraryCommand {
     } else {
       terminal()
           .print(
-              new RunbookText(this::text, terminal().color(), terminal().language().getLanguage())
+              new RunbookText(messages(), terminal().color(), terminal().language().getLanguage())
                   .of(found));
     }
     return ExitCode.DONE;
@@ -71,7 +71,7 @@ final class DescribeCommand extends LibraryCommand {
             found.pin(),
             ParameterValues.bind(definition, checked.values()),
             target,
-            this::text)
+            messages())
         .text();
   }
 }

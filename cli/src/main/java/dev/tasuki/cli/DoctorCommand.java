@@ -69,7 +69,7 @@ final class DoctorCommand extends ConfiguredCommand {
         .print(
             json
                 ? Json.write(new Answer(well, found)) + "\n"
-                : new DoctorText(this::text).write(file, found));
+                : new DoctorText(messages()).write(file, found));
     return well ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -78,7 +78,7 @@ final class DoctorCommand extends ConfiguredCommand {
   }
 
   private Map<Side, List<Diagnosis>> look(Path file) throws IOException {
-    JavaRoom rooms = new JavaRoom(terminal(), this::text);
+    JavaRoom rooms = new JavaRoom(terminal(), messages());
     Path folder = Files.createTempDirectory("tasuki-doctor");
     Map<Side, Process> processes = new EnumMap<>(Side.class);
     Map<Side, List<Diagnosis>> found = new EnumMap<>(Side.class);

@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.Diagnosis.Condition;
+import dev.tasuki.message.Messages;
 import dev.tasuki.run.TerminalText;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,9 +13,9 @@ final class DoctorText {
   /** Who can read what a service may not. */
   static final String ROOT = "root";
 
-  private final Api.Texts texts;
+  private final Messages texts;
 
-  DoctorText(Api.Texts texts) {
+  DoctorText(Messages texts) {
     this.texts = texts;
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.cli;
 import dev.tasuki.installation.Installation;
 import dev.tasuki.installation.JavaOptions;
 import dev.tasuki.installation.Program;
+import dev.tasuki.message.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,9 +17,9 @@ import java.util.TreeMap;
  */
 final class JavaRoom {
   private final Terminal terminal;
-  private final Api.Texts texts;
+  private final Messages texts;
 
-  JavaRoom(Terminal terminal, Api.Texts texts) {
+  JavaRoom(Terminal terminal, Messages texts) {
     this.terminal = terminal;
     this.texts = texts;
   }

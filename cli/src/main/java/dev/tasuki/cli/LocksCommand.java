@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.TakeRequest;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.run.TerminalText;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -49,7 +50,11 @@ final class LocksCommand extends ServerCommand {
 
   private String[] row(String key, String how, LockSummary.Standing run) {
     return new String[] {
-      key, how, TerminalText.line(run.run()), time(run.since()), TerminalText.line(run.now())
+      key,
+      how,
+      TerminalText.line(run.run()),
+      time(run.since()),
+      TerminalText.line(Sentences.in(run.now(), terminal().language()))
     };
   }
 

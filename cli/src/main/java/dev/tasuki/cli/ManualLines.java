@@ -14,6 +14,8 @@ import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Undo;
 import dev.tasuki.definition.Until;
 import dev.tasuki.expression.Bindings;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.type.DurationText;
 import java.util.List;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
 final class ManualLines {
   private final Catalogue catalogue;
   private final PinnedRunbook runbook;
-  private final Api.Texts texts;
+  private final Messages texts;
   private final StringBuilder lines = new StringBuilder();
   private ManualCommands commands;
 
@@ -42,7 +44,7 @@ final class ManualLines {
       PinnedRunbook runbook,
       SortedMap<String, Object> parameters,
       String target,
-      Api.Texts texts) {
+      Messages texts) {
     this.catalogue = catalogue;
     this.runbook = runbook;
     this.texts = texts;
@@ -272,7 +274,11 @@ final class ManualLines {
   private void action(Step.Action step) {
     List<String> typed = commands.of(step);
     if (typed.isEmpty()) {
-      comment(texts.text("manual.none", step.action(), commands.contract(step.action()).summary()));
+      comment(
+          texts.text(
+              "manual.none",
+              step.action(),
+              Sentences.in(commands.contract(step.action()).summary(), texts.language())));
     }
     typed.forEach(line -> lines.append(before).append(line).append('\n'));
     if (commands.jsonOfAws(step)) {

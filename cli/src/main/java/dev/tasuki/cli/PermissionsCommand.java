@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +77,9 @@ final class PermissionsCommand extends LibraryCommand {
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }
-    return needs.isEmpty() ? text("permissions.none") + "\n" : String.join("\n", needs) + "\n";
+    List<String> said =
+        needs.stream().map(need -> Sentences.in(need, terminal().language())).toList();
+    return needs.isEmpty() ? text("permissions.none") + "\n" : String.join("\n", said) + "\n";
   }
 
   private String rbac(ClusterRoles roles) {

@@ -50,7 +50,7 @@ final class PlanCommand extends ServerCommand {
         .print(
             output == Output.json
                 ? reply.json() + "\n"
-                : new PlanText(this::text, terminal().color()).whole(reply.value()));
+                : new PlanText(messages(), terminal().color()).whole(reply.value()));
     return ExitCode.DONE;
   }
 }

@@ -1,6 +1,8 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.type.DurationText;
@@ -12,11 +14,11 @@ import java.util.stream.Collectors;
  * the gates.
  */
 final class PlanText {
-  private final Api.Texts texts;
+  private final Messages texts;
   private final boolean color;
   private final StringBuilder text = new StringBuilder();
 
-  PlanText(Api.Texts texts, boolean color) {
+  PlanText(Messages texts, boolean color) {
     this.texts = texts;
     this.color = color;
   }
@@ -120,7 +122,7 @@ final class PlanText {
             .gate()
             .map(gate -> texts.text("describe.gate", clean(gate)))
             .orElseGet(() -> texts.text("plan.unasked")));
-    line(2, texts.text("describe.undo", clean(change.undo())));
+    line(2, texts.text("describe.undo", clean(Sentences.in(change.undo(), texts.language()))));
   }
 
   private static String clean(String outside) {

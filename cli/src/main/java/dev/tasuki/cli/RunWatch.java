@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.api.RunPage;
+import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunText;
 import java.time.Duration;
 
@@ -12,9 +13,9 @@ final class RunWatch {
   private final Api api;
   private final Terminal terminal;
   private final Output output;
-  private final Api.Texts texts;
+  private final Messages texts;
 
-  RunWatch(Api api, Terminal terminal, Output output, Api.Texts texts) {
+  RunWatch(Api api, Terminal terminal, Output output, Messages texts) {
     this.api = api;
     this.terminal = terminal;
     this.output = output;

@@ -7,6 +7,8 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Template;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.plan.PlannedSteps;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.type.DurationText;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 final class RunbookText {
   private static final String INDENT = "  ";
 
-  private final Api.Texts texts;
+  private final Messages texts;
   private final boolean color;
   private final String language;
   private final StringBuilder text = new StringBuilder();
@@ -29,7 +31,7 @@ final class RunbookText {
    *
    * @param language two letters, such as {@code ja}
    */
-  RunbookText(Api.Texts texts, boolean color, String language) {
+  RunbookText(Messages texts, boolean color, String language) {
     this.language = language;
     this.texts = texts;
     this.color = color;
@@ -106,7 +108,11 @@ final class RunbookText {
   private void needs(CheckedRunbook runbook) {
     SortedSet<String> needs = new TreeSet<>();
     for (ContractFacts call : runbook.calls()) {
-      call.permissions().forEach(permission -> needs.add(PermissionsCommand.written(permission)));
+      call.permissions()
+          .forEach(
+              permission ->
+                  needs.add(
+                      Sentences.in(PermissionsCommand.written(permission), texts.language())));
     }
     if (!needs.isEmpty()) {
       text.append('\n');

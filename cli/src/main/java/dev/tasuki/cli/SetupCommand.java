@@ -54,7 +54,7 @@ final class SetupCommand extends ConfiguredCommand {
     if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
       tell("setup.root", String.join(" ", created));
     }
-    JavaRoom room = new JavaRoom(terminal(), this::text);
+    JavaRoom room = new JavaRoom(terminal(), messages());
     return ApplicationCommand.exit(
         room.await(room.work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString()))));
   }

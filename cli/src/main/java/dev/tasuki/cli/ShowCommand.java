@@ -19,7 +19,7 @@ final class ShowCommand extends ServerCommand {
 
   @Override
   ExitCode execute() {
-    RunWatch view = new RunWatch(api(), terminal(), output, this::text);
+    RunWatch view = new RunWatch(api(), terminal(), output, messages());
     if (watch) {
       return view.untilOver(run);
     }

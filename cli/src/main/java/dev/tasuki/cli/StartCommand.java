@@ -95,7 +95,7 @@ final class StartCommand extends ServerCommand {
       terminal().print(told(answer));
     }
     return watch
-        ? new RunWatch(api, terminal(), output, this::text).untilOver(answer.id())
+        ? new RunWatch(api, terminal(), output, messages()).untilOver(answer.id())
         : ExitCode.DONE;
   }
 
@@ -113,7 +113,7 @@ final class StartCommand extends ServerCommand {
 
   /** Beside JSON the plan is for the person only. */
   private void show(PlanAnswer plan) {
-    String text = new PlanText(this::text, terminal().color()).of(plan);
+    String text = new PlanText(messages(), terminal().color()).of(plan);
     if (output == Output.json) {
       terminal().complain(text.stripTrailing());
     } else {

@@ -1,5 +1,7 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.plan.PlannedStep;
 import dev.tasuki.run.TerminalText;
 import java.util.List;
@@ -8,10 +10,10 @@ import java.util.List;
 final class StepText {
   private static final String INDENT = "  ";
 
-  private final Api.Texts texts;
+  private final Messages texts;
   private final StringBuilder text;
 
-  StepText(Api.Texts texts, StringBuilder text) {
+  StepText(Messages texts, StringBuilder text) {
     this.texts = texts;
     this.text = text;
   }
@@ -38,7 +40,13 @@ final class StepText {
         .filter(undo -> !undo.isEmpty())
         .ifPresent(undo -> line(depth + 1, told("describe.undo", undo)));
     step.noUndo()
-        .ifPresent(why -> line(depth + 1, told("describe.noundo", why.isEmpty() ? "-" : why)));
+        .ifPresent(
+            why ->
+                line(
+                    depth + 1,
+                    told(
+                        "describe.noundo",
+                        why.isEmpty() ? "-" : Sentences.in(why, texts.language()))));
   }
 
   private String first(PlannedStep step) {

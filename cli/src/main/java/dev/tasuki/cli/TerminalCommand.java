@@ -29,10 +29,14 @@ abstract class TerminalCommand implements Callable<Integer> {
   }
 
   final String text(String key, Object... arguments) {
+    return messages().text(key, arguments);
+  }
+
+  final Messages messages() {
     if (messages == null) {
       throw new IllegalStateException("the command is attached to no texts");
     }
-    return messages.text(key, arguments);
+    return messages;
   }
 
   @Override

@@ -73,7 +73,7 @@ final class TestCommand extends LibraryCommand {
     }
     arguments.add("--");
     paths.forEach(path -> arguments.add(path.toString()));
-    JavaRoom room = new JavaRoom(terminal(), this::text);
+    JavaRoom room = new JavaRoom(terminal(), messages());
     return ApplicationCommand.exit(room.await(room.work(Program.TRIALS, "256m", arguments)));
   }
 }

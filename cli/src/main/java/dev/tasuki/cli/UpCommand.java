@@ -43,7 +43,7 @@ final class UpCommand extends TerminalCommand {
     if (temporal != null) {
       more.put("TASUKI_TEMPORAL_ADDRESS", temporal);
     }
-    JavaRoom rooms = new JavaRoom(terminal(), this::text);
+    JavaRoom rooms = new JavaRoom(terminal(), messages());
     List<String> arguments = List.of("--config", config.toString());
     Process worker = rooms.serve(Program.WORKER, arguments, more);
     Process starter = rooms.serve(Program.STARTER, arguments, more);

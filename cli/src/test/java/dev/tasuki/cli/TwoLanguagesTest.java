@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,13 +35,13 @@ class TwoLanguagesTest {
     }
   }
 
-  private static List<Path> texts() throws IOException {
+  private static List<Path> texts(String end) throws IOException {
     List<Path> texts = new ArrayList<>();
     try (Stream<Path> modules = Files.list(MODULES)) {
       for (Path module : modules.toList()) {
         Path resources = module.resolve("src/main/resources");
         if (Files.isDirectory(resources)) {
-          texts.addAll(files(resources, ENGLISH));
+          texts.addAll(files(resources, end));
         }
       }
     }
@@ -66,7 +67,7 @@ class TwoLanguagesTest {
 
   @Test
   void everyEnglishTextHasAJapaneseOneThatSaysNoMoreThanIsGiven() throws IOException {
-    List<Path> all = texts();
+    List<Path> all = texts(ENGLISH);
     assertThat(all).hasSizeGreaterThan(10);
     for (Path file : all) {
       Properties english = read(file);
@@ -85,21 +86,18 @@ class TwoLanguagesTest {
 
   @Test
   void whatAHandSaysThatItWouldDoHasAJapaneseSentence() throws IOException {
-    String known =
-        String.join(
-            "\n",
-            read(
-                    MODULES.resolve(
-                        "runbook-defs/src/main/resources/dev/tasuki/message/sentences_en.properties"))
-                .values()
-                .stream()
-                .map(String::valueOf)
-                .toList());
+    StringBuilder sentences = new StringBuilder();
+    for (Path file : texts(ENGLISH)) {
+      if (file.toString().contains("/message/")) {
+        sentences.append(Files.readString(file));
+      }
+    }
+    String known = sentences.toString();
     List<String> unknown = new ArrayList<>();
     int seen = 0;
     for (Path file : files(MODULES.resolve("activities/src/main/java"), ".java")) {
       String code = Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", "");
-      boolean says = code.contains("Look(") || file.toString().matches(".*(Effects|Change)\\.java");
+      boolean says = !file.toString().contains("/slack/");
       Matcher effects = EFFECT.matcher(says ? code : "");
       while (effects.find()) {
         Matcher text = TEXT.matcher(effects.group());
@@ -116,5 +114,34 @@ class TwoLanguagesTest {
     }
     assertThat(seen).isGreaterThan(50);
     assertThat(unknown).as("add them to sentences_en and sentences_ja").isEmpty();
+  }
+
+  @Test
+  void bothReadmesHaveTheSameLinksCommandsAndNumberOfItems() throws IOException {
+    String english =
+        Files.readString(MODULES.resolve("README.md")).replace("README.ja.md", "README.md");
+    String japanese = Files.readString(MODULES.resolve("README.ja.md"));
+    for (String what : List.of("]\\([^)]+", "(?m)^\\./tasuki \\w+", "(?m)^(#+|-|\\|) ")) {
+      assertThat(found(what, japanese)).as(what).isNotEmpty().isEqualTo(found(what, english));
+    }
+  }
+
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .sorted()
+        .toList();
+  }
+
+  /** A denial is 却下, a held run 保留中, a dry run ドライラン. */
+  @Test
+  void oneThingHasOneJapaneseWord() throws IOException {
+    for (Path file : texts("_ja.properties")) {
+      assertThat(found("否認|(?<![時のは])停止中|予行|題名|代役|クラスタ(?!ー)", Files.readString(file)))
+          .as(file.toString())
+          .isEmpty();
+    }
   }
 }

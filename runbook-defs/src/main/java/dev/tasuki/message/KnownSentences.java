@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class KnownSentences {
   /** A hole may hold a sentence, and that one another. */
-  private static final int DEEPEST = 4;
+  private static final int DEEPEST = 6;
 
   private static final int LONGEST = 2_000;
   private static final int MOST_JOINED = 8;
@@ -42,17 +42,11 @@ public final class KnownSentences {
 
   private final SentenceIndex sentences;
   private final SentenceIndex withParts;
-  private final boolean severalAtOnce;
 
-  private KnownSentences(List<Known> sentences, List<Known> parts, boolean severalAtOnce) {
-    this.severalAtOnce = severalAtOnce;
+  private KnownSentences(List<Known> sentences, List<Known> parts) {
+
     this.sentences = new SentenceIndex(sentences);
     this.withParts = new SentenceIndex(Stream.concat(sentences.stream(), parts.stream()).toList());
-  }
-
-  /** Those of the files of this name beside a class. */
-  public static KnownSentences of(Class<?> room, String name) {
-    return new KnownSentences(read(room, List.of(name)), List.of(), false);
   }
 
   /**
@@ -63,7 +57,7 @@ public final class KnownSentences {
    * @param parts names of files with parts, which mean something in a hole only
    */
   public static KnownSentences of(Class<?> room, List<String> sentences, List<String> parts) {
-    return new KnownSentences(read(room, sentences), read(room, parts), true);
+    return new KnownSentences(read(room, sentences), read(room, parts));
   }
 
   /** In Japanese; empty if it is not known. The sentence is data, and not escaped. */
@@ -84,7 +78,7 @@ public final class KnownSentences {
   /** Several sentences with semicolons between them; one may have a semicolon itself. */
   private Optional<String> joined(String english, int depth) {
     List<String> pieces = List.of(english.split(BETWEEN, -1));
-    if (!severalAtOnce || pieces.size() == 1 || pieces.size() > MOST_JOINED) {
+    if (pieces.size() == 1 || pieces.size() > MOST_JOINED || isOneSentence(english)) {
       return Optional.empty();
     }
     StringBuilder said = new StringBuilder();
@@ -98,6 +92,14 @@ public final class KnownSentences {
       }
     }
     return from == pieces.size() ? Optional.of(said.toString()) : Optional.empty();
+  }
+
+  /** Whether a known sentence has all these semicolons itself. */
+  private boolean isOneSentence(String english) {
+    return sentences
+        .find(english)
+        .filter(found -> found.parts().stream().noneMatch(part -> part.contains(BETWEEN)))
+        .isPresent();
   }
 
   private String filled(Found found, int depth) {

@@ -11,6 +11,14 @@ import java.util.Optional;
 final class SentenceIndex {
   /** A sentence of the catalogue, and the same in Japanese. */
   record Known(SentencePattern english, String japanese) {
+    /** A name that a sentence begins with holds no other sentence. */
+    private boolean takes(List<String> parts) {
+      if (!english.fixed().getFirst().isEmpty() || japanese.contains("{+0}")) {
+        return true;
+      }
+      return !parts.getFirst().contains(": ") && !parts.getFirst().contains("; ");
+    }
+
     /** Empty if a hole decides it. */
     private String firstWord() {
       String begin = english.fixed().getFirst();
@@ -26,7 +34,7 @@ final class SentenceIndex {
   }
 
   private final Map<String, List<Known>> byFirstWord = new HashMap<>();
-  private final List<Known> withoutWord;
+  private final List<Known> withoutWord = new ArrayList<>();
 
   SentenceIndex(List<Known> sentences) {
     List<Known> sorted = new ArrayList<>(sentences);
@@ -35,14 +43,13 @@ final class SentenceIndex {
         Comparator.comparingInt((Known one) -> one.english().fixedLength())
             .reversed()
             .thenComparing(one -> String.join("{}", one.english().fixed())));
-    withoutWord = sorted.stream().filter(one -> one.firstWord().isEmpty()).toList();
     for (Known one : sorted) {
-      byFirstWord.computeIfAbsent(
-          one.firstWord(),
-          word ->
-              sorted.stream()
-                  .filter(other -> other.firstWord().isEmpty() || other.firstWord().equals(word))
-                  .toList());
+      if (one.firstWord().isEmpty()) {
+        withoutWord.add(one);
+        byFirstWord.values().forEach(known -> known.add(one));
+      } else {
+        byFirstWord.computeIfAbsent(one.firstWord(), _ -> new ArrayList<>(withoutWord)).add(one);
+      }
     }
   }
 
@@ -50,7 +57,7 @@ final class SentenceIndex {
   Optional<Found> find(String text) {
     for (Known one : byFirstWord.getOrDefault(wordOf(text), withoutWord)) {
       Optional<List<String>> parts = one.english().parts(text);
-      if (parts.isPresent()) {
+      if (parts.filter(one::takes).isPresent()) {
         return Optional.of(new Found(one, parts.get()));
       }
     }

@@ -1,6 +1,7 @@
 package dev.tasuki.message;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -10,13 +11,13 @@ import java.util.stream.Collectors;
  * into words here. A sentence that is not known stays as it is.
  */
 public final class Sentences {
-  private static final KnownSentences KNOWN = KnownSentences.of(Sentences.class, "sentences");
-
   private Sentences() {}
 
   /** In Japanese for {@code ja}; otherwise as it is. The sentence is data, and not escaped. */
   public static String in(String english, Locale language) {
-    return language.getLanguage().equals("ja") ? KNOWN.japanese(english).orElse(english) : english;
+    return language.getLanguage().equals("ja")
+        ? Japanese.KNOWN.japanese(english).orElse(english)
+        : english;
   }
 
   /** What is wrong with a run: sentences, each perhaps behind the path of a step. */
@@ -28,13 +29,24 @@ public final class Sentences {
 
   private static String behindPath(String part, Locale language) {
     int end = part.indexOf(": ");
-    return end < 0 || knows(part)
+    return end < 0 || (part.indexOf(' ') < end && knows(part))
         ? in(part, language)
         : part.substring(0, end + 2) + in(part.substring(end + 2), language);
   }
 
   /** Whether the sentence has a translation. */
   public static boolean knows(String english) {
-    return KNOWN.japanese(english).isPresent();
+    return Japanese.KNOWN.japanese(english).isPresent();
+  }
+
+  /** Read when first needed: who reads English waits for no file. */
+  private static final class Japanese {
+    static final KnownSentences KNOWN =
+        KnownSentences.of(
+            Sentences.class,
+            List.of("sentences", "runs", "hands", "requests", "trials", "catalogue"),
+            List.of("phrases"));
+
+    private Japanese() {}
   }
 }

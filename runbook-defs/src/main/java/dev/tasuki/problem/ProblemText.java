@@ -25,7 +25,9 @@ public final class ProblemText {
   private static final class Japanese {
     static final KnownSentences SENTENCES =
         KnownSentences.of(
-            ProblemText.class, List.of("files", "steps", "rules", "settings"), List.of("parts"));
+            ProblemText.class,
+            List.of("files", "steps", "rules", "settings"),
+            List.of("parts", "/dev/tasuki/message/catalogue"));
 
     private Japanese() {}
   }

@@ -2,6 +2,7 @@ package dev.tasuki.run;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunView.Field;
 import dev.tasuki.run.RunView.Form;
 import dev.tasuki.run.TextColumns.Cell;
@@ -24,7 +25,9 @@ final class FormText {
 
   List<String> lines(RunView view, Form form) {
     List<String> lines = new ArrayList<>();
-    String title = messages.text("form", form.path(), TerminalText.line(form.text()));
+    String title =
+        messages.text(
+            "form", form.path(), TerminalText.line(Sentences.in(form.text(), messages.language())));
     lines.add(Ink.WAITING.write(title, style.color()));
     TextColumns table = new TextColumns();
     for (Field field : form.fields()) {
@@ -54,7 +57,7 @@ final class FormText {
   private String limits(Field field) {
     List<String> parts = new ArrayList<>();
     if (!field.description().isEmpty()) {
-      parts.add(field.description());
+      parts.add(Sentences.in(field.description(), messages.language()));
     }
     if (!field.choices().isEmpty()) {
       parts.add(messages.text("form.choices", shown(field.choices())));

@@ -45,7 +45,13 @@ final class QuestionText {
     }
     question
         .differences()
-        .forEach(line -> lines.add(INDENT + messages.text("difference", TerminalText.line(line))));
+        .forEach(
+            line ->
+                lines.add(
+                    INDENT
+                        + messages.text(
+                            "difference",
+                            TerminalText.line(Sentences.in(line, style.language())))));
     TextColumns table = new TextColumns();
     table.row(label("question.risk"), Cell.of(messages.text("on", question.risk(), place(view))));
     table.row(label("question.needs"), Cell.of(who(question)));
@@ -127,7 +133,9 @@ final class QuestionText {
         INDENT.repeat(3)
             + messages.text(
                 "planned.undo",
-                step.undo().isEmpty() ? messages.text("undo.none") : TerminalText.line(step.undo()),
+                step.undo().isEmpty()
+                    ? messages.text("undo.none")
+                    : TerminalText.line(Sentences.in(step.undo(), style.language())),
                 fidelity(step.fidelity())));
     return lines;
   }

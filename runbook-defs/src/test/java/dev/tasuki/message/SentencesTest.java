@@ -3,7 +3,10 @@ package dev.tasuki.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
+import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SentencesTest {
   private static String ja(String english) {
@@ -38,5 +41,43 @@ class SentencesTest {
         .isEqualTo("aiko がスキップ: $1 は \\\\server にある {0}");
     assertThat(ja("決済障害")).isEqualTo("決済障害");
     assertThat(Sentences.in("evicts 2 pods", Locale.ENGLISH)).isEqualTo("evicts 2 pods");
+  }
+
+  @Test
+  void whyARunIsHeldIsTranslatedBehindItsPathAndItsCode() {
+    assertThat(
+            Sentences.wrong("act/cordon: TSK403 cluster \"a\" has no node \"n1\"", Locale.JAPANESE))
+        .isEqualTo("act/cordon: TSK403 クラスター「a」にノード「n1」はありません");
+    assertThat(
+            ja(
+                "node \"n1\" cannot be drained as asked, and nothing was evicted: shop/bare has no"
+                    + " controller and would not be made again; it needs \"force: true\""))
+        .isEqualTo(
+            "ノード「n1」はこの指定では drain できません。何も退避していません: "
+                + "shop/bare にはコントローラーがなく、再作成されません。「force: true」が必要です");
+  }
+
+  @Test
+  void whatApproversReadOfUndoAndOfDifferencesIsTranslated() {
+    assertThat(ja("not needed: Nothing ran in them any more."))
+        .isEqualTo("不要: すでに何も動いていない Pod です。");
+    assertThat(ja("scale replicas: was 3, is 5")).isEqualTo("scale replicas: 承認時は 3、現在は 5");
+  }
+
+  /** A more general sentence must not take the place of another, nor lose a value of it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"sentences", "runs", "hands", "requests", "trials", "catalogue"})
+  void everySentenceIsFoundAsItself(String file) {
+    ResourceBundle english = ResourceBundle.getBundle("dev.tasuki.message." + file, Locale.ENGLISH);
+    ResourceBundle japanese =
+        ResourceBundle.getBundle("dev.tasuki.message." + file, Locale.JAPANESE);
+    assertThat(english.keySet())
+        .filteredOn(
+            key -> !ja(filled(english.getString(key))).equals(filled(japanese.getString(key))))
+        .isEmpty();
+  }
+
+  private static String filled(String sentence) {
+    return sentence.replaceAll("\\{[+#]?([0-9])}", "90$1");
   }
 }

@@ -105,7 +105,10 @@ class ProblemTextTest {
       sources.addAll(files(SOURCES.resolve(rules), ".java"));
     }
     List<String> said =
-        SaidTexts.in(sources).stream().filter(ProblemTextTest::isSentence).distinct().toList();
+        SaidTexts.in(sources, ".*Exception").stream()
+            .filter(ProblemTextTest::isSentence)
+            .distinct()
+            .toList();
     assertThat(said).hasSizeGreaterThan(500);
     assertThat(said).filteredOn(text -> !isKnown(text)).as(ADD).isEmpty();
   }

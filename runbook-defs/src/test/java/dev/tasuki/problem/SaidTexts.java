@@ -33,9 +33,18 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
   private static final Set<String> LOOKING =
       Set.of("compile", "contains", "endsWith", "equals", "matches", "replace", "startsWith");
 
-  private SaidTexts() {}
+  private final String unsaid;
 
-  static List<String> in(Collection<Path> sources) throws IOException {
+  private SaidTexts(String unsaid) {
+    this.unsaid = unsaid;
+  }
+
+  /**
+   * The texts of these files.
+   *
+   * @param unsaid a pattern of the exceptions whose messages are left out
+   */
+  static List<String> in(Collection<Path> sources, String unsaid) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
@@ -45,7 +54,7 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
                   null, files, null, null, null, files.getJavaFileObjectsFromPaths(sources));
       List<String> texts = new ArrayList<>();
       for (CompilationUnitTree unit : task.parse()) {
-        new SaidTexts().scan(unit, texts);
+        new SaidTexts(unsaid).scan(unit, texts);
       }
       return texts;
     }
@@ -66,7 +75,7 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
     if (says(node)) {
       return say(node, texts);
     }
-    if (LOOKING.contains(name(node))) {
+    if (LOOKING.contains(name(node)) || logs(node)) {
       scan(node.getMethodSelect(), texts);
       return texts;
     }
@@ -76,7 +85,7 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
   /** Mistakes of Tasuki itself are told to its developers. */
   @Override
   public List<String> visitNewClass(NewClassTree node, List<String> texts) {
-    return node.getIdentifier().toString().endsWith("Exception")
+    return node.getIdentifier().toString().matches(unsaid)
         ? texts
         : super.visitNewClass(node, texts);
   }
@@ -149,5 +158,10 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
     return call.getMethodSelect() instanceof MemberSelectTree member
         ? member.getExpression()
         : call.getMethodSelect();
+  }
+
+  private static boolean logs(MethodInvocationTree call) {
+    return Set.of("debug", "info", "warn", "error").contains(name(call))
+        && receiver(call).toString().matches("(?i)log|.*getLogger.*");
   }
 }

@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.views.Glance;
 import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunState;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.switches.SwitchesWorkflow;
@@ -108,6 +109,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   /** What a worker does once before it polls: the first expression costs too long for a task. */
   public static void warmUp() {
+    var _ = Sentences.knows("Denied.");
     Expressions.test(
         new Expression("[1, 2].all(n, n < 3) && \"a\".matches(\"[a-z]\")"),
         new Bindings(new TreeMap<>()));

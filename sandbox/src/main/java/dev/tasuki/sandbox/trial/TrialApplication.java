@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.trial;
 
+import dev.tasuki.message.Sentences;
 import dev.tasuki.message.TerminalLanguage;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -60,7 +61,10 @@ public final class TrialApplication {
           new TrialApplication(out, text, live && !options.get().json(), options.get());
       return options.get().watch() ? application.watch(runner) : application.once(runner);
     } catch (RunbookException e) {
-      out.println(e.error().id() + ": " + e.getMessage());
+      out.println(
+          e.error().id()
+              + ": "
+              + Sentences.in(String.valueOf(e.getMessage()), text.messages().language()));
       return e.error() == RunbookError.USAGE_WRONG ? 2 : 1;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -76,7 +80,10 @@ public final class TrialApplication {
         var _ = once(runner);
       } catch (RunbookException e) {
         // A file that is being written may be gone or broken for a moment.
-        out.println(e.error().id() + ": " + e.getMessage());
+        out.println(
+            e.error().id()
+                + ": "
+                + Sentences.in(String.valueOf(e.getMessage()), text.messages().language()));
       }
       out.println(text.messages().text("watching"));
       Optional<Path> changed = changes.await();

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.trial;
 
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.run.RunText;
@@ -66,7 +67,13 @@ final class TrialText {
     if (finding.what().isEmpty()) {
       finding
           .difference()
-          .forEach(line -> lines.add(INDENT.repeat(2) + at + ": " + TerminalText.line(line)));
+          .forEach(
+              line ->
+                  lines.add(
+                      INDENT.repeat(2)
+                          + at
+                          + ": "
+                          + TerminalText.line(Sentences.in(line, messages.language()))));
       return lines;
     }
     lines.add(INDENT.repeat(2) + at + ": " + finding.what());

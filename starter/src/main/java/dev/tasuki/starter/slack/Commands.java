@@ -6,6 +6,7 @@ import dev.tasuki.api.RunSummary;
 import dev.tasuki.api.StartAnswer;
 import dev.tasuki.api.StartRequest;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
@@ -130,7 +131,10 @@ final class Commands {
             + RunWords.state(view.state().word(), messages));
     lines.add(
         messages.text(
-            "status.wrong", view.wrong().isEmpty() ? nothing : Shown.data(view.wrong(), LONGEST)));
+            "status.wrong",
+            view.wrong().isEmpty()
+                ? nothing
+                : Shown.data(Sentences.wrong(view.wrong(), messages.language()), LONGEST)));
     lines.add(messages.text("status.changed", view.changes().isEmpty() ? nothing : ""));
     view.changes().stream().limit(MOST_RUNS).forEach(c -> lines.add("    • " + change(c)));
     lines.add(messages.text("status.now", Shown.data(NowText.of(view, language), LONGEST)));
@@ -190,7 +194,7 @@ final class Commands {
                     messages.text(
                         Stopped.frozen(h) ? "waiting.frozen" : "waiting.held",
                         Shown.data(h.path(), 200),
-                        Shown.data(h.why(), LONGEST))));
+                        Shown.data(Sentences.in(h.why(), messages.language()), LONGEST))));
     return whom.isEmpty() ? messages.text("waiting.nobody") : String.join("; ", whom);
   }
 

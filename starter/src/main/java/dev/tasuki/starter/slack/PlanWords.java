@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack;
 
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ final class PlanWords {
         shown(what),
         shown(change.action()),
         shown(change.risk()),
-        shown(change.undo()));
+        shown(Sentences.in(change.undo(), messages.language())));
   }
 
   private String gate(PlanAnswer.Question gate) {

@@ -155,11 +155,11 @@ public final class RunMarkdown {
     question
         .differences()
         .forEach(
-            d -> text.append("- ").append(messages.text("plan.changed", escape(d))).append('\n'));
+            d -> text.append("- ").append(messages.text("plan.changed", said(d))).append('\n'));
     for (RunView.PlannedStep step : question.steps()) {
       text.append("- ").append(code(step.path())).append(' ').append(escape(step.action()));
       text.append(' ').append(MarkdownLine.values(step.input(), INPUT)).append(" · ");
-      text.append(messages.text("plan.undo", escape(step.undo()))).append('\n');
+      text.append(messages.text("plan.undo", said(step.undo()))).append('\n');
       step.effects().forEach(e -> text.append(item(1)).append("→ ").append(said(e)).append('\n'));
     }
     for (RunView.Aside aside : question.asides()) {
@@ -173,7 +173,7 @@ public final class RunMarkdown {
   }
 
   private void form(RunView view, RunView.Form form, StringBuilder text) {
-    text.append(messages.text("form", escape(form.text()))).append("\n\n");
+    text.append(messages.text("form", said(form.text()))).append("\n\n");
     for (RunView.Field field : form.fields()) {
       text.append("- ").append(code(field.name())).append(' ').append(escape(field.type()));
       text.append(field.required() ? "" : messages.text("form.free"));
@@ -231,7 +231,8 @@ public final class RunMarkdown {
       text.append(" · ").append(messages.text("step.attempts", number(step.attempts())));
     }
     if (!step.detail().isBlank() && !said(view, step)) {
-      text.append(" · ").append(said(Run.cut(step.detail(), 200)));
+      text.append(" · ")
+          .append(said(Run.cut(Sentences.in(step.detail(), messages.language()), 200)));
     }
     text.append('\n');
   }
