@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -186,7 +187,7 @@ final class BundleCommand extends LibraryCommand {
   private SortedMap<String, String> reviewing() {
     return configuration()
         .map(TasukiConfiguration::keys)
-        .map(TasukiConfiguration.Keys::reviewing)
+        .map(Keys::reviewing)
         .orElseGet(TreeMap::new);
   }
 

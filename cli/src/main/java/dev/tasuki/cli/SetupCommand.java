@@ -1,8 +1,8 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.checkup.OperatorLines;
+import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Keys;
 import dev.tasuki.installation.Program;
 import dev.tasuki.run.RunAttribute;
 import dev.tasuki.signature.SigningKeys;

@@ -1,8 +1,8 @@
 package dev.tasuki.checkup;
 
 import dev.tasuki.checkup.Diagnosis.Condition;
+import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.Secrets;
-import dev.tasuki.configuration.TasukiConfiguration.Keys;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;

@@ -2,17 +2,18 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.ClusterAccess.Authority;
 import dev.tasuki.configuration.ClusterAccess.Login;
-import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads how a cluster is reached, as who reads and as who changes. */
 final class AccessReader {
@@ -24,40 +25,38 @@ final class AccessReader {
   private static final String ENDPOINT = "endpoint";
   private static final String AUTHORITY = "certificate-authority";
   private static final String AUTHORITY_DATA = "certificate-authority-data";
-  private static final Pattern ROLE =
-      Pattern.compile("arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+");
+  private static final ValueForm<String> ROLE =
+      ValueForm.matching(
+          "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
+          "ARN of a role",
+          "write one such as arn:aws:iam::123456789012:role/tasuki-reads");
   private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
 
-  private final Fields fields;
+  /** As words, since the value of a variable is none of YAML's booleans. */
+  private static final SortedMap<String, Boolean> BOOLEANS =
+      new TreeMap<>(Map.of("true", true, "false", false));
 
-  AccessReader(Fields fields) {
-    this.fields = fields;
-  }
+  private AccessReader() {}
 
-  /**
-   * As who reads.
-   *
-   * @param region of the cluster; empty if it has none
-   */
-  ClusterAccess reading(String name, MappingReader section, String region) {
-    oneWay(name, section);
-    Optional<String> endpoint =
-        section.scalar(ENDPOINT).flatMap(fields::url).map(Fields::withoutSlash);
-    endpoint.ifPresent(url -> secure(section, url));
+  /** As who reads; {@code region} is that of the cluster, empty if it has none. */
+  static ClusterAccess reading(String name, Binder in, String region) {
+    oneWay(name, in);
+    Optional<String> endpoint = in.value(ENDPOINT, ValueForms::baseUrl);
+    endpoint.ifPresent(url -> secure(in, url));
     ClusterAccess access =
         new ClusterAccess(
-            login(section, Optional.empty(), region),
-            section.scalar(TOKEN_FILE).map(fields::path),
+            login(in, DEFAULT, region),
+            in.value(TOKEN_FILE, ValueForms::path),
             endpoint,
-            authority(section),
-            section.scalar("proxy").flatMap(fields::url).map(Fields::withoutSlash));
+            authority(in),
+            in.value("proxy", ValueForms::baseUrl));
     if (access.login() instanceof Login.Eks
-        && (access.endpoint().isEmpty() || access.authority().isEmpty())) {
-      add(
-          section,
+        && (endpoint.isEmpty() || access.authority().isEmpty())) {
+      in.refuse(
           EKS,
           "the cluster %s is reached by \"eks\" and lacks \"%s\""
-              .formatted(name, access.endpoint().isEmpty() ? ENDPOINT : AUTHORITY_DATA),
+              .formatted(name, endpoint.isEmpty() ? ENDPOINT : AUTHORITY_DATA),
           "aws eks describe-cluster shows endpoint and certificateAuthority.data; write them as"
               + " \"endpoint\" and \"certificate-authority-data\"");
     }
@@ -65,29 +64,15 @@ final class AccessReader {
   }
 
   /** As who changes; empty where nobody does. */
-  Optional<ClusterAccess> changing(String name, MappingReader section, ClusterAccess reading) {
-    return section
-        .find("change")
-        .flatMap(
-            node -> MappingReader.of(node, "\"change\" of the cluster " + name, fields.problems()))
-        .map(change -> changing(name, section, change, reading));
-  }
-
-  private ClusterAccess changing(
-      String name, MappingReader section, MappingReader change, ClusterAccess reading) {
-    oneWay(name, change);
-    String region = reading.login() instanceof Login.Eks eks ? eks.region() : "";
-    ClusterAccess access =
-        new ClusterAccess(
-            login(change, Optional.of(reading.login()), region),
-            change.scalar(TOKEN_FILE).map(fields::path),
-            reading.endpoint(),
-            reading.authority(),
-            reading.proxy());
-    change.done();
-    if (access.equals(reading)) {
-      add(
-          section,
+  static Optional<ClusterAccess> changing(String name, Binder cluster, ClusterAccess reading) {
+    String what = "\"change\" of the cluster " + name;
+    Optional<ClusterAccess> access =
+        cluster
+            .yaml()
+            .find("change")
+            .flatMap(node -> cluster.bind(node, what, in -> change(name, in, reading)));
+    if (access.equals(Optional.of(reading))) {
+      cluster.refuse(
           "change",
           "\"change\" of the cluster %s names the identity that reads".formatted(name),
           "name another one: \"context\", \"kubeconfig\", \"token-file\", or \"role\" under"
@@ -96,16 +81,20 @@ final class AccessReader {
     return access;
   }
 
-  private void oneWay(String name, MappingReader section) {
-    List<String> ways = new ArrayList<>();
-    for (String key : List.of(KUBECONFIG, CONTEXT, IN_CLUSTER, EKS)) {
-      if (section.find(key).isPresent()) {
-        ways.add(key);
-      }
-    }
+  private static ClusterAccess change(String name, Binder in, ClusterAccess reading) {
+    oneWay(name, in);
+    return new ClusterAccess(
+        login(in, reading.login(), reading.login() instanceof Login.Eks eks ? eks.region() : ""),
+        in.value(TOKEN_FILE, ValueForms::path),
+        reading.endpoint(),
+        reading.authority(),
+        reading.proxy());
+  }
+
+  private static void oneWay(String name, Binder in) {
+    List<String> ways = Stream.of(KUBECONFIG, CONTEXT, IN_CLUSTER, EKS).filter(in::has).toList();
     if (ways.size() > 1 && !ways.equals(List.of(KUBECONFIG, CONTEXT))) {
-      add(
-          section,
+      in.refuse(
           ways.get(1),
           "the cluster %s is reached in two ways: \"%s\""
               .formatted(name, String.join("\" and \"", ways)),
@@ -113,106 +102,58 @@ final class AccessReader {
     }
   }
 
-  /**
-   * What the section says.
-   *
-   * @param other whose place is taken where the section does not say where the cluster is
-   */
-  private Login login(MappingReader section, Optional<Login> other, String region) {
-    Optional<MappingReader> eks = section.mapping(EKS);
-    Optional<String> context = section.text(CONTEXT);
-    Optional<Scalar> kubeconfig = section.scalar(KUBECONFIG);
-    boolean inside = inCluster(section);
-    if (eks.isPresent()) {
-      return eks(eks.get(), other, region);
+  /** Where the section does not say where the cluster is, {@code inherited} does. */
+  private static Login login(Binder in, Login inherited, String region) {
+    Optional<Login> eks = in.optional(EKS, section -> eks(section, eksName(inherited), region));
+    Optional<String> context = in.yaml().text(CONTEXT);
+    Optional<Scalar> file = in.yaml().scalar(KUBECONFIG);
+    boolean inside = in.yaml().word(IN_CLUSTER, BOOLEANS).orElse(false);
+    if (eks.isPresent() || inside) {
+      return eks.orElse(new Login.InCluster());
     }
-    if (inside) {
-      return new Login.InCluster();
+    if (file.isPresent()) {
+      return new Login.Kubeconfig(ValueForms.path(file.get(), in), context);
     }
-    if (kubeconfig.isPresent()) {
-      return new Login.Kubeconfig(kubeconfig.map(fields::path), context);
-    }
-    if (context.isPresent()) {
-      return new Login.Kubeconfig(
-          other.flatMap(
-              login -> login instanceof Login.Kubeconfig same ? same.file() : Optional.empty()),
-          context);
-    }
-    return other.orElseGet(() -> new Login.Kubeconfig(Optional.empty(), Optional.empty()));
+    Optional<Path> sameFile =
+        inherited instanceof Login.Kubeconfig same ? same.file() : Optional.empty();
+    return context.isPresent() ? new Login.Kubeconfig(sameFile, context) : inherited;
   }
 
-  private Login eks(MappingReader eks, Optional<Login> other, String region) {
-    Optional<String> same =
-        other.flatMap(
-            login -> login instanceof Login.Eks as ? Optional.of(as.cluster()) : Optional.empty());
+  static Optional<String> eksName(Login login) {
+    return login instanceof Login.Eks eks ? Optional.of(eks.cluster()) : Optional.empty();
+  }
+
+  private static Login eks(Binder in, Optional<String> inherited, String region) {
     String cluster =
-        (same.isPresent() ? eks.scalar("cluster") : eks.requireScalar("cluster"))
-            .flatMap(fields::eksName)
-            .or(() -> same)
-            .orElse("");
-    String where =
-        eks.scalar("region")
-            .flatMap(
-                scalar ->
-                    fields.matching(
-                        scalar,
-                        PlacesReader.REGION,
-                        "AWS region",
-                        "write one such as ap-northeast-1"))
-            .orElse(region);
+        inherited.isPresent()
+            ? in.value("cluster", ValueForms.EKS_NAME).orElse(inherited.get())
+            : in.required("cluster", ValueForms.EKS_NAME).orElse("");
+    String where = in.value("region", ValueForms.REGION).orElse(region);
     if (where.isEmpty()) {
-      fields
-          .problems()
-          .add(
-              fields.invalid(
-                  eks.place(),
-                  "\"eks\" has no region, and neither has the cluster or its account",
-                  "write \"region\", such as ap-northeast-1"));
+      in.refuse(
+          in.yaml().place(),
+          "\"eks\" has no region, and neither has the cluster or its account",
+          "write \"region\", such as ap-northeast-1");
     }
-    Optional<String> role =
-        eks.scalar("role")
-            .flatMap(
-                scalar ->
-                    fields.matching(
-                        scalar,
-                        ROLE,
-                        "ARN of a role",
-                        "write one such as arn:aws:iam::123456789012:role/tasuki-reads"));
-    eks.done();
-    return new Login.Eks(cluster, where, role);
+    return new Login.Eks(cluster, where, in.value("role", ROLE));
   }
 
-  private static boolean inCluster(MappingReader section) {
-    TreeMap<String, Boolean> words = new TreeMap<>();
-    words.put("true", true);
-    words.put("false", false);
-    return section.word(IN_CLUSTER, words).orElse(false);
-  }
-
-  private Optional<Authority> authority(MappingReader section) {
-    Optional<Authority> file =
-        section.scalar(AUTHORITY).map(scalar -> new Authority.InFile(fields.path(scalar)));
-    Optional<Scalar> data = section.scalar(AUTHORITY_DATA);
-    if (file.isPresent() && data.isPresent()) {
-      add(
-          section,
+  private static Optional<Authority> authority(Binder in) {
+    Optional<Authority> file = in.value(AUTHORITY, ValueForms::path).map(Authority.InFile::new);
+    Optional<String> data = in.yaml().text(AUTHORITY_DATA);
+    if (data.isEmpty()) {
+      return file;
+    }
+    if (file.isPresent()) {
+      in.refuse(
           AUTHORITY_DATA,
           "\"%s\" and \"%s\" say the same thing twice".formatted(AUTHORITY, AUTHORITY_DATA),
           "write one of the two");
     }
-    if (data.isEmpty()) {
-      return file;
+    if (isCertificate(data.get())) {
+      return data.map(Authority.Inline::new);
     }
-    try {
-      byte[] pem = Base64.getMimeDecoder().decode(data.get().text());
-      if (new String(pem, StandardCharsets.US_ASCII).contains("BEGIN CERT")) {
-        return Optional.of(new Authority.Inline(data.get().text()));
-      }
-    } catch (IllegalArgumentException e) {
-      // Not base64: the problem below says what was expected.
-    }
-    add(
-        section,
+    in.refuse(
         AUTHORITY_DATA,
         "\"%s\" is no certificate".formatted(AUTHORITY_DATA),
         "write the PEM file in base64, as a kubeconfig has it, or \"%s\" with a file"
@@ -220,19 +161,23 @@ final class AccessReader {
     return Optional.empty();
   }
 
+  private static boolean isCertificate(String base64) {
+    try {
+      byte[] pem = Base64.getMimeDecoder().decode(base64);
+      return new String(pem, StandardCharsets.US_ASCII).contains("BEGIN CERT");
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   /** A token that goes out in the open is everybody's. */
-  private void secure(MappingReader section, String url) {
+  private static void secure(Binder in, String url) {
     URI uri = URI.create(url);
     if (!"https".equals(uri.getScheme()) && !THIS_MACHINE.contains(uri.getHost())) {
-      add(
-          section,
+      in.refuse(
           ENDPOINT,
           "\"endpoint\" is \"%s\", and tokens would go there in the open".formatted(url),
           "write an https URL");
     }
-  }
-
-  private void add(MappingReader section, String key, String message, String hint) {
-    fields.problems().add(fields.invalid(section.keyPlace(key), message, hint));
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
@@ -12,10 +14,9 @@ import dev.tasuki.yaml.SourceText;
 import dev.tasuki.yaml.SourceTexts;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Mapping;
+import dev.tasuki.yaml.YamlNode.Scalar;
 import dev.tasuki.yaml.YamlReader;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Reads {@code tasuki.yml}: everything that is wrong with it at once, each with its place. Its form
@@ -37,16 +39,21 @@ public final class ConfigurationReader {
   private static final int STARTER_MANAGEMENT_PORT = 9090;
   private static final int WORKER_MANAGEMENT_PORT = 9091;
 
-  private final Problems problems;
-  private final References references;
-  private final Fields fields;
+  private static final int LAST_PORT = 65_535;
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:[^\\s:/]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})");
+  private static final ValueForm<Integer> PORT =
+      ValueForm.number(5, 1, LAST_PORT, "port", "write a number from 1 to " + LAST_PORT);
+  private static final ValueForm<Integer> CACHED_RUNS =
+      ValueForm.number(
+          6,
+          Management.FEWEST_CACHED_RUNS,
+          Management.MOST_CACHED_RUNS,
+          "number of runs to keep in memory",
+          "write a number from %d to %d; the default is 300"
+              .formatted(Management.FEWEST_CACHED_RUNS, Management.MOST_CACHED_RUNS));
 
-  private ConfigurationReader(Path folder, Problems problems) {
-
-    this.problems = problems;
-    this.references = new References(problems);
-    this.fields = new Fields(folder, problems, references);
-  }
+  private ConfigurationReader() {}
 
   /**
    * The configuration, or all that is wrong with it.
@@ -61,14 +68,7 @@ public final class ConfigurationReader {
     Optional<TasukiConfiguration> configuration =
         text.flatMap(source -> root(source, problems))
             .map(root -> EnvironmentOverrides.apply(root, environment, problems))
-            .flatMap(
-                root ->
-                    MappingReader.of(root, "tasuki.yml", problems)
-                        .flatMap(
-                            reader ->
-                                new ConfigurationReader(
-                                        folder == null ? file.toAbsolutePath() : folder, problems)
-                                    .read(reader, Environments.of(root))));
+            .flatMap(root -> bind(root, folder == null ? file.toAbsolutePath() : folder, problems));
     return new Loaded(
         problems.hasErrors() ? Optional.empty() : configuration,
         Misreadings.named(problems.sorted(), new SourceTexts(text.stream().toList())),
@@ -83,147 +83,90 @@ public final class ConfigurationReader {
     return YamlReader.read(source, problems);
   }
 
-  private Optional<TasukiConfiguration> read(MappingReader root, Environments environments) {
-    Listen starter = starter(root);
-    Management worker = management(root);
-    Locale language = root.word("language", LANGUAGES).orElse(Locale.ENGLISH);
-    ZoneId zone = root.scalar("zone").flatMap(fields::zone).orElse(ZoneOffset.UTC);
-    Temporal temporal = temporal(root.mapping("temporal"));
-    Links links = links(root.mapping("links"), starter);
-    Optional<Path> bundle = bundle(root);
-    List<Path> runbooks = bundle.isPresent() ? List.of() : folders(root);
-    PlacesReader places = new PlacesReader(fields, references, environments);
-    var accounts = places.accounts(root.entries("accounts"));
-    var clusters = places.clusters(root.entries("clusters"), accounts);
-    environments.check(problems);
-    PeopleReader people = new PeopleReader(fields, references);
-    var persons = people.read(root.mapping("people"));
-    var policy = new PolicyReader(fields, references).read(root.mapping("policy"));
-    ChannelsReader channels = new ChannelsReader(fields, references);
-    var slack = channels.slack(root.mapping("slack"));
-    String pagerApi = pager(root.mapping("pager"));
-    var alerts = channels.alerts(root.entries("alerts"));
-    var freezes = new FreezesReader(fields, references).read(root.entries("freezes"));
-    var storms = new StormsReader(fields).read(root.mapping("storms"));
-    var pods = new PodWorkReader(fields).read(root.mapping("pods"));
-    Optional<Path> evidence = evidence(root.mapping("evidence"));
-    var keys = new KeysReader(fields).read(root.mapping("keys"));
-    if (bundle.isPresent() && keys.reviewing().isEmpty()) {
-      problems.add(
-          fields.invalid(
-              root.keyPlace("runbooks"),
-              "\"runbooks\" names a bundle, and no key under keys.reviewing could have signed it",
-              "add the public key of who reviews: tasuki keys new --reviewing"));
-    }
-    root.done();
-    references.check();
-    return Optional.of(
+  private static Optional<TasukiConfiguration> bind(YamlNode root, Path folder, Problems problems) {
+    return MappingReader.of(root, "tasuki.yml", problems)
+        .map(yaml -> Binder.file(yaml, folder, in -> configuration(in, Environments.of(root))));
+  }
+
+  private static TasukiConfiguration configuration(Binder in, Environments environments) {
+    Listen starter = in.section("starter", ConfigurationReader::starter);
+    boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
+    TargetsReader targets = new TargetsReader(environments);
+    SortedMap<String, Account> accounts = targets.accounts(in);
+    SortedMap<String, Cluster> clusters = targets.clusters(in, accounts);
+    environments.check(in.yaml().problems());
+    TasukiConfiguration read =
         new TasukiConfiguration(
-            temporal, links, runbooks, clusters, accounts, persons, policy, slack, pagerApi, alerts,
-            worker, starter, evidence, keys, language, zone, bundle, freezes, storms, pods));
-  }
+            in.section("temporal", ConfigurationReader::temporal),
+            in.section("links", links -> links(links, starter)),
+            bundled ? List.of() : in.values("runbooks", ValueForms::path),
+            clusters,
+            accounts,
+            in.section("people", PeopleReader::people),
+            in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
+            in.optional("slack", ChannelsReader::slack),
+            in.section("pager", pager -> pager.value("api", ValueForms::baseUrl)).orElse(PAGER_API),
+            ChannelsReader.alerts(in),
+            in.section("worker", ConfigurationReader::worker),
+            starter,
+            in.section("evidence", evidence -> evidence.value("folder", ValueForms::path)),
+            in.section("keys", KeysReader::keys),
+            in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
+            in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC),
+            bundled
+                ? in.section("runbooks", runbooks -> runbooks.required("bundle", ValueForms::path))
+                : Optional.empty(),
+            in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
+            in.section("storms", StormsReader::storms),
+            in.section("pods", PodWorkReader::pods));
 
-  private List<Path> folders(MappingReader root) {
-    return root.find("runbooks").filter(Mapping.class::isInstance).isPresent()
-        ? List.of()
-        : root.texts("runbooks").stream().map(fields::path).toList();
-  }
-
-  /** Empty where {@code runbooks} is a list of folders, or left out. */
-  private Optional<Path> bundle(MappingReader root) {
-    Optional<MappingReader> section =
-        root.find("runbooks")
-            .filter(Mapping.class::isInstance)
-            .flatMap(_ -> root.mapping("runbooks"));
-    Optional<Path> file = section.flatMap(s -> s.requireScalar("bundle")).map(fields::path);
-    section.ifPresent(MappingReader::done);
-    return file;
-  }
-
-  private String pager(Optional<MappingReader> section) {
-    Optional<String> api = section.flatMap(s -> s.scalar("api")).flatMap(fields::url);
-    section.ifPresent(MappingReader::done);
-    return Fields.withoutSlash(api.orElse(PAGER_API));
-  }
-
-  private Optional<Path> evidence(Optional<MappingReader> section) {
-    if (section.isEmpty()) {
-      return Optional.empty();
+    if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
+      in.refuse(
+          "runbooks",
+          "\"runbooks\" names a bundle, and no key under keys.reviewing could have signed it",
+          "add the public key of who reviews: tasuki keys new --reviewing");
     }
-    Optional<Path> folder = section.get().scalar("folder").map(fields::path);
-    section.get().done();
-    return folder;
+    return read;
   }
 
-  private Temporal temporal(Optional<MappingReader> section) {
-    String address = "localhost:7233";
-    String namespace = "default";
-    if (section.isPresent()) {
-      address = section.get().scalar("address").flatMap(fields::address).orElse(address);
-      namespace = section.get().text("namespace").orElse(namespace);
-      section.get().done();
-    }
-    return new Temporal(address, namespace);
+  private static Temporal temporal(Binder in) {
+    return new Temporal(
+        in.value("address", ConfigurationReader::address).orElse("localhost:7233"),
+        in.yaml().text("namespace").orElse("default"));
   }
 
-  private Links links(Optional<MappingReader> section, Listen starter) {
-    String temporalUi = "http://localhost:8233";
-    String starterUrl = "http://localhost:" + starter.port();
-    if (section.isPresent()) {
-      temporalUi = section.get().scalar("temporal-ui").flatMap(fields::url).orElse(temporalUi);
-      starterUrl = section.get().scalar("starter").flatMap(fields::url).orElse(starterUrl);
-      section.get().done();
-    }
-    return new Links(Fields.withoutSlash(temporalUi), Fields.withoutSlash(starterUrl));
+  private static Optional<String> address(Scalar value, Binder in) {
+    var address = ADDRESS.matcher(value.text());
+    return address.matches() && Integer.parseInt(address.group(1)) <= LAST_PORT
+        ? Optional.of(value.text())
+        : in.isNo(value, "address", "write host:port, such as localhost:7233");
   }
 
-  private Management management(MappingReader root) {
-    Optional<MappingReader> section = root.mapping("worker");
-    String host = LOOPBACK;
-    int port = WORKER_MANAGEMENT_PORT;
-    Optional<Instant> restoredAt = Optional.empty();
-    List<String> pools = List.of(Management.DEFAULT_POOL);
-    int cachedRuns = Management.CACHED_RUNS;
-    if (section.isPresent()) {
-      host = section.get().text("host").orElse(host);
-      port = section.get().scalar("management-port").flatMap(fields::port).orElse(port);
-      if (section.get().find("pools").isPresent()) {
-        pools =
-            section.get().texts("pools").stream().flatMap(s -> fields.pool(s).stream()).toList();
-        if (section.get().texts("pools").isEmpty()) {
-          problems.add(
-              fields.invalid(
-                  section.get().keyPlace("pools"),
-                  "the worker serves no pool",
-                  "name at least one, such as [default]"));
-        }
-      }
-      restoredAt = section.get().scalar("restored-at").flatMap(fields::instant);
-      cachedRuns =
-          section.get().scalar("cached-runs").flatMap(fields::cachedRuns).orElse(cachedRuns);
-      section.get().done();
-    }
-    return new Management(host, port, pools, restoredAt, cachedRuns);
+  private static Links links(Binder in, Listen starter) {
+    return new Links(
+        in.value("temporal-ui", ValueForms::baseUrl).orElse("http://localhost:8233"),
+        in.value("starter", ValueForms::baseUrl).orElse("http://localhost:" + starter.port()));
   }
 
-  private Listen starter(MappingReader root) {
-    Optional<MappingReader> section = root.mapping("starter");
-    String host = LOOPBACK;
-    int port = STARTER_PORT;
-    int management = STARTER_MANAGEMENT_PORT;
-    if (section.isPresent()) {
-      host = section.get().text("host").orElse(host);
-      port = section.get().scalar("port").flatMap(fields::port).orElse(port);
-      management = section.get().scalar("management-port").flatMap(fields::port).orElse(management);
-      section.get().done();
-    }
+  private static Management worker(Binder in) {
+    in.refuseEmpty("pools", "the worker serves no pool", "name at least one, such as [default]");
+    return new Management(
+        in.yaml().text("host").orElse(LOOPBACK),
+        in.value("management-port", PORT).orElse(WORKER_MANAGEMENT_PORT),
+        in.has("pools") ? in.values("pools", ValueForms.POOL) : List.of(Management.DEFAULT_POOL),
+        in.value("restored-at", ValueForms::instant),
+        in.value("cached-runs", CACHED_RUNS).orElse(Management.CACHED_RUNS));
+  }
+
+  private static Listen starter(Binder in) {
+    int port = in.value("port", PORT).orElse(STARTER_PORT);
+    int management = in.value("management-port", PORT).orElse(STARTER_MANAGEMENT_PORT);
     if (port == management) {
-      problems.add(
-          fields.invalid(
-              section.map(s -> s.keyPlace("management-port")).orElse(root.place()),
-              "\"management-port\" of starter is its port %d as well".formatted(port),
-              "write another port"));
+      in.refuse(
+          "management-port",
+          "\"management-port\" of starter is its port %d as well".formatted(port),
+          "write another port");
     }
-    return new Listen(host, port, management);
+    return new Listen(in.yaml().text("host").orElse(LOOPBACK), port, management);
   }
 }

@@ -8,15 +8,9 @@ import dev.tasuki.configuration.References.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.TasukiConfiguration.Rule;
-import dev.tasuki.problem.NearestName;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.ContainFirst;
-import dev.tasuki.yaml.MappingReader;
-import dev.tasuki.yaml.YamlNode;
-import dev.tasuki.yaml.YamlNode.Scalar;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -29,172 +23,95 @@ final class PolicyReader {
   private static final List<String> RISKS = Arrays.stream(Risk.values()).map(Risk::word).toList();
 
   /** What holds where the file is silent: the owner's people, two of them from dangerous up. */
-  private static final Policy SHIPPED =
+  static final Policy SHIPPED =
       new Policy(
-          List.of(
-              new Rule(
-                  List.of(Risk.DANGEROUS.word(), Risk.IRREVERSIBLE.word()),
-                  List.of(),
-                  List.of(References.OWNER),
-                  2,
-                  HOUR,
-                  HOUR),
-              new Rule(List.of(), List.of(), List.of(References.OWNER), 1, HOUR, HOUR)),
+          List.of(byOwner(2, Risk.DANGEROUS.word(), Risk.IRREVERSIBLE.word()), byOwner(1)),
           List.of(),
           Optional.empty());
 
-  private final Fields fields;
-  private final References references;
+  private PolicyReader() {}
 
-  PolicyReader(Fields fields, References references) {
-    this.fields = fields;
-    this.references = references;
+  private static Rule byOwner(int number, String... risks) {
+    return new Rule(
+        List.of(risks), List.of(), List.of(References.OWNER), number, HOUR, HOUR, false);
   }
 
-  Policy read(Optional<MappingReader> policy) {
-    if (policy.isEmpty()) {
-      return SHIPPED;
+  static Policy policy(Binder in) {
+    List<Allowance> may = in.list("may", "a rule of policy.may", PolicyReader::allowance);
+    Optional<BreakGlass> breakGlass =
+        in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
+    Optional<ContainFirst> contain =
+        in.optional("contain-first", PolicyReader::containFirst).flatMap(whole -> whole);
+    if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty()) {
+      in.yaml().require("gates");
     }
-    List<Allowance> may = new ArrayList<>();
-    for (YamlNode node : policy.get().list("may")) {
-      MappingReader.of(node, "a rule of policy.may", fields.problems())
-          .ifPresent(section -> may.add(allowance(section)));
-    }
-    Optional<BreakGlass> breakGlass = policy.get().mapping("break-glass").flatMap(this::breakGlass);
-    Optional<ContainFirst> contain = policy.get().mapping("contain-first").flatMap(this::contain);
-    if (policy.get().find("gates").isEmpty()
-        && (!may.isEmpty() || breakGlass.isPresent() || contain.isPresent())) {
-      policy.get().done();
-      return new Policy(SHIPPED.gates(), may, breakGlass, contain);
-    }
-    List<Rule> rules = new ArrayList<>();
-    policy.get().require("gates");
-    for (YamlNode node : policy.get().list("gates")) {
-      MappingReader.of(node, "a rule of policy", fields.problems())
-          .ifPresent(section -> rules.add(rule(section)));
-    }
-    policy.get().done();
-    return new Policy(rules, may, breakGlass, contain);
+    List<Rule> gates = in.list("gates", "a rule of policy", PolicyReader::rule);
+    return new Policy(in.has("gates") ? gates : SHIPPED.gates(), may, breakGlass, contain);
   }
 
-  private Optional<ContainFirst> contain(MappingReader section) {
-    section.require("actions");
-    List<Scalar> actions = section.texts("actions");
-    List<String> known =
+  private static Optional<ContainFirst> containFirst(Binder in) {
+    List<String> changes =
         StandardCatalogue.get().all().stream()
             .filter(contract -> contract.risk().changes())
             .map(ActionContract::name)
             .toList();
-    actions.forEach(action -> known(action, known, "action that changes something", "actions"));
-    Optional<Scalar> review = section.requireScalar("review");
-    review.ifPresent(scalar -> references.use(Kind.GROUP, scalar));
-    Duration within = section.duration("within").orElse(HOUR);
-    section.done();
-    List<String> undoes =
-        texts(actions).stream()
-            .flatMap(action -> StandardCatalogue.get().find(action).stream())
-            .flatMap(
-                contract ->
-                    contract.inverse() instanceof Inverse.ByAction inverse
-                        ? Stream.of(inverse.action())
-                        : Stream.empty())
-            .distinct()
-            .toList();
-    return review.map(group -> new ContainFirst(texts(actions), undoes, group.text(), within));
+    List<String> actions =
+        in.requiredValues(
+            "actions", ValueForm.oneOf(changes, "action that changes something", "actions"));
+    List<String> undoes = actions.stream().flatMap(PolicyReader::undoOf).distinct().toList();
+    Duration within = in.yaml().duration("within").orElse(HOUR);
+    return in.required("review", Kind.GROUP)
+        .map(review -> new ContainFirst(actions, undoes, review, within));
   }
 
-  private Optional<BreakGlass> breakGlass(MappingReader section) {
-    Optional<Scalar> group = section.requireScalar("group");
-    Optional<Scalar> review = section.requireScalar("review");
-    group.ifPresent(scalar -> references.use(Kind.GROUP, scalar));
-    review.ifPresent(scalar -> references.use(Kind.GROUP, scalar));
-    section.done();
-    return group.flatMap(g -> review.map(r -> new BreakGlass(g.text(), r.text())));
+  private static Stream<String> undoOf(String action) {
+    Inverse inverse = StandardCatalogue.get().find(action).orElseThrow().inverse();
+    return inverse instanceof Inverse.ByAction by ? Stream.of(by.action()) : Stream.empty();
   }
 
-  private Allowance allowance(MappingReader section) {
-    section.require("verbs");
-    section.require("who");
-    List<Scalar> verbs = section.texts("verbs");
-    verbs.forEach(verb -> known(verb, Verb.words(), "verb", "verbs"));
-    List<Scalar> who = section.texts("who");
-    who.forEach(this::subject);
-    Allowance allowance =
-        new Allowance(
-            texts(verbs),
-            texts(section.texts("runbooks")),
-            texts(section.texts("environments")),
-            texts(who));
-    section.done();
-    return allowance;
+  private static Optional<BreakGlass> breakGlass(Binder in) {
+    Optional<String> group = in.required("group", Kind.GROUP);
+    Optional<String> review = in.required("review", Kind.GROUP);
+    return group.flatMap(g -> review.map(r -> new BreakGlass(g, r)));
   }
 
-  private void subject(Scalar scalar) {
-    if (scalar.text().startsWith(References.ALERT)) {
-      references.use(Kind.INTEGRATION, scalar);
-    } else {
-      references.use(scalar.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER, scalar);
+  private static Allowance allowance(Binder in) {
+    return new Allowance(
+        in.requiredValues("verbs", ValueForm.oneOf(Verb.words(), "verb", "verbs")),
+        in.texts("runbooks"),
+        in.texts("environments"),
+        in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)));
+  }
+
+  private static Kind kindOf(String who) {
+    if (who.startsWith(References.ALERT)) {
+      return Kind.INTEGRATION;
     }
+    return who.startsWith("@") ? Kind.GROUP : Kind.MEMBER;
   }
 
-  private Rule rule(MappingReader section) {
-    List<Scalar> risks = section.texts("risks");
-    risks.forEach(this::risk);
-    section.require("approvers");
-    List<Scalar> approvers = section.texts("approvers");
-    approvers.forEach(scalar -> references.use(Kind.APPROVER, scalar));
-    if (section.find("approvers").isPresent() && approvers.isEmpty()) {
-      fields
-          .problems()
-          .add(
-              fields.invalid(
-                  section.keyPlace("approvers"),
-                  "the rule has no approver",
-                  "name at least one group, or leave the rule out so that nobody may pass"));
+  private static Rule rule(Binder in) {
+    List<String> approvers = in.requiredValues("approvers", Kind.APPROVER);
+    in.refuseEmpty(
+        "approvers",
+        "the rule has no approver",
+        "name at least one group, or leave the rule out so that nobody may pass");
+    boolean each = in.yaml().bool("each").orElse(false);
+    if (each && in.has("number")) {
+      in.refuse(
+          "number",
+          "\"each\" asks for one approval of each group, so that there is no \"number\"",
+          "remove one of the two");
     }
-    boolean each = section.bool("each").orElse(false);
-    if (each && section.find("number").isPresent()) {
-      fields
-          .problems()
-          .add(
-              fields.invalid(
-                  section.keyPlace("number"),
-                  "\"each\" asks for one approval of each group, so that there is no \"number\"",
-                  "remove one of the two"));
-    }
-    Rule rule =
-        new Rule(
-            texts(risks),
-            texts(section.texts("environments")),
-            texts(approvers),
-            each
-                ? Math.max(1, approvers.size())
-                : section.whole("number", 1, MOST_APPROVALS).orElse(1L).intValue(),
-            section.duration("expires").orElse(HOUR),
-            section.duration("valid-for").orElse(HOUR),
-            each);
-    section.done();
-    return rule;
-  }
-
-  private void risk(Scalar scalar) {
-    known(scalar, RISKS, "risk", "risks");
-  }
-
-  private void known(Scalar scalar, List<String> words, String one, String many) {
-    if (!words.contains(scalar.text())) {
-      Problem problem =
-          fields.invalid(
-              scalar.place(),
-              "\"%s\" is no %s".formatted(scalar.text(), one),
-              "known " + many + ": " + String.join(", ", words));
-      fields
-          .problems()
-          .add(NearestName.hint(scalar.text(), words, many).map(problem::withHint).orElse(problem));
-    }
-  }
-
-  private static List<String> texts(List<Scalar> scalars) {
-    return scalars.stream().map(Scalar::text).toList();
+    return new Rule(
+        in.values("risks", ValueForm.oneOf(RISKS, "risk", "risks")),
+        in.texts("environments"),
+        approvers,
+        each
+            ? Math.max(1, approvers.size())
+            : in.yaml().whole("number", 1, MOST_APPROVALS).orElse(1L).intValue(),
+        in.yaml().duration("expires").orElse(HOUR),
+        in.yaml().duration("valid-for").orElse(HOUR),
+        each);
   }
 }

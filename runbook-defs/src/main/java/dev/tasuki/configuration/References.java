@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -23,8 +24,8 @@ final class References {
   private final Map<Kind, SortedSet<String>> declared = new EnumMap<>(Kind.class);
   private final List<Use> uses = new ArrayList<>();
 
-  /** What a name stands for. */
-  enum Kind {
+  /** What a name stands for. As the form of a value: a name that the file has to declare. */
+  enum Kind implements ValueForm<String> {
     CLUSTER("cluster"),
     ACCOUNT("account"),
     TARGET("cluster or account"),
@@ -38,28 +39,28 @@ final class References {
     Kind(String word) {
       this.word = word;
     }
+
+    @Override
+    public Optional<String> read(Scalar value, Binder in) {
+      in.references().use(this, value);
+      return Optional.of(value.text());
+    }
   }
 
   private record Use(Kind kind, Scalar scalar) {}
 
   References(Problems problems) {
     this.problems = problems;
-    for (Kind kind : Kind.values()) {
-      declared.put(kind, new TreeSet<>());
-    }
+
     known(Kind.APPROVER).add(OWNER);
   }
 
   private SortedSet<String> known(Kind kind) {
-    SortedSet<String> names = declared.get(kind);
-    if (names == null) {
-      throw new IllegalStateException("every kind has its names");
-    }
-    return names;
+    return declared.computeIfAbsent(kind, _ -> new TreeSet<>());
   }
 
   void declare(Kind kind, String name) {
-    known(kind).add(name);
+    known(kind).add(kind == Kind.INTEGRATION ? ALERT + name : name);
     switch (kind) {
       case CLUSTER, ACCOUNT -> known(Kind.TARGET).add(name);
       case GROUP -> known(Kind.APPROVER).add(name);

@@ -1,12 +1,7 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.ContainFirst;
-import dev.tasuki.record.Target;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.signature.Verifier;
 import dev.tasuki.storm.Storms;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +59,7 @@ public record TasukiConfiguration(
     freezes = sorted(freezes);
   }
 
-  private static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {
+  static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {
     return Collections.unmodifiableSortedMap(new TreeMap<>(map));
   }
 
@@ -109,20 +104,6 @@ public record TasukiConfiguration(
         ClusterAccess access,
         Optional<ClusterAccess> change,
         Optional<String> pool) {
-      this(name, environment, account, region, owner, access, change, pool, List.of());
-    }
-
-    /** One of which nobody says what EKS calls it. */
-    public Cluster(
-        String name,
-        String environment,
-        String account,
-        String region,
-        String owner,
-        ClusterAccess access,
-        Optional<ClusterAccess> change,
-        Optional<String> pool,
-        List<Guarded> mayChange) {
       this(
           name,
           environment,
@@ -132,7 +113,7 @@ public record TasukiConfiguration(
           access,
           change,
           pool,
-          mayChange,
+          List.of(),
           Optional.empty());
     }
   }
@@ -324,16 +305,6 @@ public record TasukiConfiguration(
       Duration expires,
       Duration validFor,
       boolean each) {
-    /** So many approvals, by whomever of the groups. */
-    public Rule(
-        List<String> risks,
-        List<String> environments,
-        List<String> approvers,
-        int number,
-        Duration expires,
-        Duration validFor) {
-      this(risks, environments, approvers, number, expires, validFor, false);
-    }
 
     public Rule {
       risks = List.copyOf(risks);
@@ -379,80 +350,6 @@ public record TasukiConfiguration(
       targets = List.copyOf(targets);
     }
   }
-
-  /**
-   * Keys for signatures.
-   *
-   * @param signing the starter's own; absent where no starter runs by this file
-   * @param verifying public keys of starters by id, in base64; several while they are rotated
-   * @param reviewing public keys of those who sign bundles of runbooks, likewise; none of them is a
-   *     starter's
-   */
-  public record Keys(
-      Optional<Signing> signing,
-      SortedMap<String, String> verifying,
-      SortedMap<String, String> reviewing) {
-    public Keys {
-      verifying = sorted(verifying);
-      reviewing = sorted(reviewing);
-    }
-
-    /** Keys where no bundle is reviewed. */
-    public Keys(Optional<Signing> signing, SortedMap<String, String> verifying) {
-      this(signing, verifying, new TreeMap<>());
-    }
-
-    /**
-     * What checks signatures.
-     *
-     * @throws RunbookException {@code KEY_UNUSABLE} when there is no key
-     */
-    public Verifier verifier() {
-      if (verifying.isEmpty()) {
-        throw new RunbookException(
-            RunbookError.KEY_UNUSABLE,
-            "tasuki.yml names no key under keys.verifying, and without one nothing that a starter"
-                + " signs can be checked; make keys with: tasuki keys new");
-      }
-      return Verifier.of(verifying);
-    }
-
-    /**
-     * What signs; it has been tried against its public half.
-     *
-     * @throws RunbookException {@code KEY_UNUSABLE}, {@code SECRET_UNRESOLVED}
-     */
-    public Signer signer(Secrets secrets) {
-      Verifier verifier = verifier();
-      Signing key =
-          signing.orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.KEY_UNUSABLE,
-                      "tasuki.yml names no key under keys.signing, and a starter signs everything"
-                          + " that it starts; make one with: tasuki keys new"));
-      Signer signer = Signer.of(key.id(), secrets.find(key.key()));
-      try {
-        var _ = verifier.verify(signer.sign(Target.none()));
-      } catch (RunbookException e) {
-        throw new RunbookException(
-            RunbookError.KEY_UNUSABLE,
-            "the key that keys.signing names for \""
-                + key.id()
-                + "\" is not the private half of the one under keys.verifying; name the two that"
-                + " tasuki keys new made together",
-            e);
-      }
-      return signer;
-    }
-  }
-
-  /**
-   * The starter's private key.
-   *
-   * @param id of its public half under {@code verifying}
-   */
-  public record Signing(String id, SecretReference key) {}
 
   /**
    * The worker: where it tells how it is, and what it does.

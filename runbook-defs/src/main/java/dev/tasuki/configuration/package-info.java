@@ -2,7 +2,8 @@
  * The model of {@code tasuki.yml}: one file for worker, starter and command line, checked like a
  * runbook.
  *
- * <p>Enter by {@link dev.tasuki.configuration.TasukiConfiguration}.
+ * <p>Enter by {@link dev.tasuki.configuration.TasukiConfiguration}. Another key is a component of a
+ * record there, and one line in the reader of its section, which asks the {@code Binder} for it.
  */
 @NullMarked
 package dev.tasuki.configuration;

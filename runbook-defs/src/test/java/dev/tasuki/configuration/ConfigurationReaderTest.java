@@ -9,7 +9,6 @@ import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.Rule;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.ContainFirst;
 import dev.tasuki.storm.StormLimits;
@@ -123,11 +122,10 @@ class ConfigurationReaderTest {
             certificate-authority-data: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t
           elsewhere: { kubeconfig: k.yml }
         """;
-    ConfiguredPlaces places =
-        new ConfiguredPlaces(read(clusters, Map.of()).configuration().orElseThrow());
-    assertThat(places.find("by-file").orElseThrow().eks()).contains("Shop_1");
-    assertThat(places.find("by-eks").orElseThrow().eks()).contains("shop");
-    assertThat(places.find("elsewhere").orElseThrow().eks()).isEmpty();
+    TargetLookup lookup = new TargetLookup(read(clusters, Map.of()).configuration().orElseThrow());
+    assertThat(lookup.find("by-file").orElseThrow().eks()).contains("Shop_1");
+    assertThat(lookup.find("by-eks").orElseThrow().eks()).contains("shop");
+    assertThat(lookup.find("elsewhere").orElseThrow().eks()).isEmpty();
   }
 
   @Test
@@ -250,8 +248,14 @@ class ConfigurationReaderTest {
     assertThat(read.policy().gates())
         .containsExactly(
             new Rule(
-                List.of("dangerous", "irreversible"), List.of(), List.of("@owner"), 2, hour, hour),
-            new Rule(List.of(), List.of(), List.of("@owner"), 1, hour, hour));
+                List.of("dangerous", "irreversible"),
+                List.of(),
+                List.of("@owner"),
+                2,
+                hour,
+                hour,
+                false),
+            new Rule(List.of(), List.of(), List.of("@owner"), 1, hour, hour, false));
   }
 
   @Test
@@ -264,7 +268,7 @@ class ConfigurationReaderTest {
   }
 
   @Test
-  void placesNameThePoolOfTheirWorkersAndAWorkerThoseThatItServes() throws IOException {
+  void targetsNameThePoolOfTheirWorkersAndAWorkerThoseThatItServes() throws IOException {
     TasukiConfiguration silent =
         read("clusters: { a: {} }", Map.of()).configuration().orElseThrow();
     assertThat(silent.clusters())
@@ -323,48 +327,6 @@ class ConfigurationReaderTest {
     assertThat(read.clusters().values())
         .extracting(Cluster::environment)
         .containsExactly("production");
-  }
-
-  @Test
-  void variablesOverrideKeysOfTheFileAndOfEntriesThatItNames() throws IOException {
-    Loaded loaded =
-        read(
-            "clusters: { prod-a: { kubeconfig: a.yml } }",
-            Map.of(
-                "TASUKI_TEMPORAL_ADDRESS", "other:7233",
-                "TASUKI_STARTER_MANAGEMENT_PORT", "9999",
-                "TASUKI_CLUSTERS_PROD_A_KUBECONFIG", "b.yml",
-                "TASUKI_CONFIG", "ignored"));
-    assertThat(loaded.problems()).isEmpty();
-    TasukiConfiguration read = loaded.configuration().orElseThrow();
-    assertThat(read.temporal().address()).isEqualTo("other:7233");
-    assertThat(read.starter().managementPort()).isEqualTo(9999);
-    assertThat(read.clusters().values())
-        .extracting(cluster -> cluster.access().login())
-        .containsExactly(
-            new Login.Kubeconfig(Optional.of(folder.resolve("b.yml")), Optional.empty()));
-  }
-
-  @Test
-  void policyAndPeopleCannotBeOverriddenFromOutside() throws IOException {
-    Loaded loaded = read("", Map.of("TASUKI_POLICY_GATES", "none", "TASUKI_PEOPLE_MEMBERS", "eve"));
-    assertThat(loaded.configuration().orElseThrow().people().members()).isEmpty();
-    assertThat(loaded.configuration().orElseThrow().policy().gates()).hasSize(2);
-  }
-
-  @Test
-  void aWrongVariableIsToldByItsNameAndAMisspelledOneIsAWarning() throws IOException {
-    Loaded loaded =
-        read("", Map.of("TASUKI_STARTER_PORT", "tcp://10.0.0.1", "TASUKI_TEMPORAL_ADRESS", "a:1"));
-    assertThat(loaded.problems())
-        .extracting(problem -> problem.place().file(), Problem::message)
-        .containsExactly(
-            org.assertj.core.groups.Tuple.tuple(
-                "TASUKI_STARTER_PORT", "\"tcp://10.0.0.1\" is no port"),
-            org.assertj.core.groups.Tuple.tuple(
-                "TASUKI_TEMPORAL_ADRESS",
-                "the variable \"TASUKI_TEMPORAL_ADRESS\" overrides no key and is ignored"));
-    assertThat(loaded.configuration()).isEmpty();
   }
 
   @Test

@@ -28,7 +28,7 @@ class SlackRoutesTest {
           + "&response_url=https%3A%2F%2Fhooks.slack.com%2Fx&trigger_id=1";
 
   private static TasukiConfiguration configuration() {
-    TasukiConfiguration plain = StarterFixture.configuration("127.0.0.1:1");
+
     Slack slack =
         new Slack(
             "http://127.0.0.1:1/api/",
@@ -36,27 +36,7 @@ class SlackRoutesTest {
             "T0",
             new SecretReference("env:BOT"),
             List.of(new SecretReference("env:SIGNING")));
-    return new TasukiConfiguration(
-        plain.temporal(),
-        plain.links(),
-        plain.runbooks(),
-        plain.clusters(),
-        plain.accounts(),
-        plain.people(),
-        plain.policy(),
-        Optional.of(slack),
-        plain.pagerApi(),
-        plain.alerts(),
-        plain.worker(),
-        plain.starter(),
-        plain.evidence(),
-        plain.keys(),
-        plain.language(),
-        plain.zone(),
-        Optional.empty(),
-        plain.freezes(),
-        plain.storms(),
-        plain.pods());
+    return StarterFixture.configuration("127.0.0.1:1", slack);
   }
 
   private static StarterServer start(TasukiConfiguration at, Map<String, String> environment) {

@@ -3,10 +3,12 @@ package dev.tasuki.starter;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.ClusterAccess;
+import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.json.Json;
 import dev.tasuki.memory.MemoryWorkflow;
 import dev.tasuki.memory.Remembering;
@@ -112,8 +114,8 @@ final class StarterFixture implements AutoCloseable {
     if (working) {
       workers.start();
     }
-    configuration = configuration(address, storms);
-    beside = configuration(address, storms);
+    configuration = configuration(address, storms, Optional.empty());
+    beside = configuration(address, storms, Optional.empty());
     starter = start(configuration, runbooks);
   }
 
@@ -261,10 +263,15 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static TasukiConfiguration configuration(String temporalAddress) {
-    return configuration(temporalAddress, STORMS);
+    return configuration(temporalAddress, STORMS, Optional.empty());
   }
 
-  private static TasukiConfiguration configuration(String temporalAddress, Storms storms) {
+  static TasukiConfiguration configuration(String temporalAddress, Slack slack) {
+    return configuration(temporalAddress, STORMS, Optional.of(slack));
+  }
+
+  private static TasukiConfiguration configuration(
+      String temporalAddress, Storms storms, Optional<Slack> slack) {
     SortedMap<String, TasukiConfiguration.Cluster> clusters = new TreeMap<>();
     for (String name : List.of("prod-a", "prod-b")) {
       clusters.put(
@@ -311,7 +318,7 @@ final class StarterFixture implements AutoCloseable {
                 new TasukiConfiguration.Allowance(
                     List.of("command"), List.of(), List.of(), List.of("@sre"))),
             Optional.empty()),
-        Optional.empty(),
+        slack,
         "http://127.0.0.1:1",
         alerts,
         new TasukiConfiguration.Management(
@@ -327,10 +334,9 @@ final class StarterFixture implements AutoCloseable {
         PodWork.NONE);
   }
 
-  static TasukiConfiguration.Keys keys() {
-    return new TasukiConfiguration.Keys(
-        Optional.of(
-            new TasukiConfiguration.Signing(KEYS.id(), new SecretReference("env:STARTER_KEY"))),
+  static Keys keys() {
+    return new Keys(
+        Optional.of(new Keys.Signing(KEYS.id(), new SecretReference("env:STARTER_KEY"))),
         new TreeMap<>(Map.of(KEYS.id(), KEYS.publicText())));
   }
 

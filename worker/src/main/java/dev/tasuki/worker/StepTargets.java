@@ -3,7 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.TargetRequest;
-import dev.tasuki.configuration.ConfiguredPlaces;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -13,11 +13,11 @@ import java.util.Optional;
 /** The configured cluster or account that a step works on instead of the run's. */
 public final class StepTargets implements EngineActivity<TargetRequest, Target> {
   private final TasukiConfiguration configuration;
-  private final ConfiguredPlaces places;
+  private final TargetLookup lookup;
 
   public StepTargets(TasukiConfiguration configuration) {
     this.configuration = configuration;
-    this.places = new ConfiguredPlaces(configuration);
+    this.lookup = new TargetLookup(configuration);
   }
 
   @Override
@@ -52,6 +52,6 @@ public final class StepTargets implements EngineActivity<TargetRequest, Target> 
 
   /** The place of a name; empty where none is configured. */
   Optional<Target> find(String name) {
-    return places.find(name);
+    return lookup.find(name);
   }
 }

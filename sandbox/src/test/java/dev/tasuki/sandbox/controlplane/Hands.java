@@ -42,7 +42,8 @@ final class Hands implements AutoCloseable {
             context(kubeconfig, "real"),
             Optional.of(context(kubeconfig, "real-changes")),
             Optional.empty(),
-            mayChange);
+            mayChange,
+            Optional.empty());
     this.clusters = new ConfiguredClusters(new TreeMap<>(Map.of(cluster.name(), cluster)));
     this.all = ShippedHands.on(clusters, works, Hands::signed);
   }

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.configuration.ConfiguredPlaces;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.problem.RunbookError;
@@ -16,11 +16,11 @@ import java.util.TreeSet;
 /** The configured clusters and accounts as targets of runs. */
 public final class ConfiguredTargets {
   private final TasukiConfiguration configuration;
-  private final ConfiguredPlaces places;
+  private final TargetLookup lookup;
 
   public ConfiguredTargets(TasukiConfiguration configuration) {
     this.configuration = configuration;
-    this.places = new ConfiguredPlaces(configuration);
+    this.lookup = new TargetLookup(configuration);
   }
 
   /**
@@ -31,15 +31,15 @@ public final class ConfiguredTargets {
    */
   public Target choose(RunbookDefinition runbook, Optional<String> name) {
     return switch (runbook.target()) {
-      case CLUSTER -> places.of(configured(configuration.clusters(), "cluster", name));
-      case ACCOUNT -> places.of(configured(configuration.accounts(), "account", name));
+      case CLUSTER -> lookup.of(configured(configuration.clusters(), "cluster", name));
+      case ACCOUNT -> lookup.of(configured(configuration.accounts(), "account", name));
       case NONE -> none(runbook, name);
     };
   }
 
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */
   Optional<Target> named(String name) {
-    return places.find(name);
+    return lookup.find(name);
   }
 
   /** The names of all of them, for people. */

@@ -6,10 +6,10 @@ import dev.tasuki.record.Target;
 import java.util.Optional;
 
 /** The configured clusters and accounts, as runs see them. */
-public final class ConfiguredPlaces {
+public final class TargetLookup {
   private final TasukiConfiguration configuration;
 
-  public ConfiguredPlaces(TasukiConfiguration configuration) {
+  public TargetLookup(TasukiConfiguration configuration) {
     this.configuration = configuration;
   }
 
@@ -27,12 +27,12 @@ public final class ConfiguredPlaces {
         "cluster",
         cluster.account(),
         cluster.region().isEmpty()
-            ? account.map(ConfiguredPlaces::firstRegion).orElse("")
+            ? account.map(TargetLookup::firstRegion).orElse("")
             : cluster.region(),
         cluster.environment(),
         cluster.owner(),
         cluster.pool(),
-        account.flatMap(ConfiguredPlaces::id),
+        account.flatMap(TargetLookup::id),
         cluster.eksName());
   }
 

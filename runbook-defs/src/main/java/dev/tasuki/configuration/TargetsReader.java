@@ -1,0 +1,103 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.TasukiConfiguration.Management;
+import dev.tasuki.yaml.YamlNode.Entry;
+import dev.tasuki.yaml.YamlNode.Scalar;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Reads {@code clusters} and {@code accounts}. */
+final class TargetsReader {
+  private static final String KEY_ID = "access-key-id";
+  private static final String KEY = "secret-access-key";
+  private static final ValueForm<String> ACCOUNT_ID =
+      ValueForm.matching("\\d{12}", "account id", "write its twelve digits, in quotes");
+
+  private final Environments environments;
+
+  TargetsReader(Environments environments) {
+    this.environments = environments;
+  }
+
+  SortedMap<String, Account> accounts(Binder root) {
+    root.declare("accounts", Kind.ACCOUNT);
+    return root.named("accounts", "an account", "the account ", this::account);
+  }
+
+  private Account account(String name, Binder in) {
+    Account account =
+        new Account(
+            name,
+            environments.read(in.yaml()),
+            in.required("id", ACCOUNT_ID).orElse(""),
+            in.value("owner", Kind.GROUP).orElse(""),
+            in.requiredValues("regions", ValueForms.REGION),
+            in.value("endpoint", ValueForms::url),
+            in.value(KEY_ID, ValueForms.secret(KEY_ID)),
+            in.value(KEY, ValueForms.secret(KEY)),
+            pool(in));
+    in.refuseEmpty(
+        "regions",
+        "the account " + name + " has no region",
+        "write at least one, such as [ap-northeast-1]");
+    if (in.has(KEY_ID) != in.has(KEY)) {
+      in.refuse(
+          in.yaml().place(),
+          "the account " + name + " has one of \"access-key-id\" and \"secret-access-key\"",
+          "write both, or none to use the default identity");
+    }
+    return account;
+  }
+
+  SortedMap<String, Cluster> clusters(Binder root, SortedMap<String, Account> accounts) {
+    for (Entry entry : root.yaml().entries("clusters")) {
+      if (root.references().declared(Kind.ACCOUNT, entry.name())) {
+        root.refuse(
+            entry.key().place(),
+            "\"" + entry.name() + "\" is an account as well",
+            "a target's name stands for one thing; rename one of the two");
+      }
+    }
+    root.declare("clusters", Kind.CLUSTER);
+    return root.named(
+        "clusters", "a cluster", "the cluster ", (name, in) -> cluster(name, in, accounts));
+  }
+
+  private Cluster cluster(String name, Binder in, SortedMap<String, Account> accounts) {
+    String account = in.value("account", Kind.ACCOUNT).orElse("");
+    Optional<String> ofAccount =
+        Optional.ofNullable(accounts.get(account))
+            .flatMap(found -> found.regions().stream().findFirst());
+    String region = in.value("region", ValueForms.REGION).or(() -> ofAccount).orElse("");
+    ClusterAccess access = AccessReader.reading(name, in, region);
+    return new Cluster(
+        name,
+        environments.read(in.yaml()),
+        account,
+        region,
+        in.value("owner", Kind.GROUP).orElse(""),
+        access,
+        AccessReader.changing(name, in, access),
+        pool(in),
+        in.values("may-change", TargetsReader::guarded),
+        in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login())));
+  }
+
+  private static Optional<Guarded> guarded(Scalar value, Binder in) {
+    Optional<Guarded> known = Guarded.of(value.text());
+    if (known.isEmpty()) {
+      in.refuse(
+          value.place(),
+          "\"%s\" is nothing that is guarded in a cluster".formatted(value.text()),
+          "known: " + String.join(", ", Guarded.words()));
+    }
+    return known;
+  }
+
+  private static Optional<String> pool(Binder in) {
+    return in.value("pool", ValueForms.POOL).filter(pool -> !pool.equals(Management.DEFAULT_POOL));
+  }
+}

@@ -1,0 +1,94 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.problem.Place;
+import dev.tasuki.type.MomentText;
+import dev.tasuki.yaml.YamlNode.Scalar;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** The forms of values that several sections of {@code tasuki.yml} have. */
+final class ValueForms {
+  static final String KEBAB_CASE = "[a-z][a-z0-9]*(?:-[a-z0-9]+)*";
+  static final String LOWER_CASE_ID = "[a-z0-9][a-z0-9._-]{0,62}";
+
+  static final ValueForm<String> POOL =
+      ValueForm.matching(
+          KEBAB_CASE, "name of a pool", "names are kebab-case, such as \"production\"");
+  static final ValueForm<String> REGION =
+      ValueForm.matching(
+          "[a-z]{2}(?:-[a-z]+)+-\\d", "AWS region", "write one such as ap-northeast-1");
+  static final ValueForm<String> EKS_NAME =
+      ValueForm.matching(
+          "[A-Za-z0-9][A-Za-z0-9_-]{0,99}", "name of an EKS cluster", "write it as EKS has it");
+  static final ValueForm<ZoneId> ZONE =
+      ValueForm.time(ZoneId::of, "time zone", "write one such as \"Asia/Tokyo\" or \"UTC\"");
+
+  private ValueForms() {}
+
+  static ValueForm<String> name(String ofWhat) {
+    return ValueForm.matching(
+        KEBAB_CASE, "name of " + ofWhat, "names are kebab-case, such as \"prod-a\"");
+  }
+
+  static Optional<Instant> instant(Scalar value, Binder in) {
+    return MomentText.parse(value.text())
+        .or(() -> in.isNo(value, "point in time", MomentText.mend(value.text())));
+  }
+
+  static Optional<String> url(Scalar value, Binder in) {
+    return isWebUrl(value.text())
+        ? Optional.of(value.text())
+        : in.isNo(
+            value,
+            "http or https URL",
+            "write one such as https://tasuki.example.com, without user and password");
+  }
+
+  private static boolean isWebUrl(String text) {
+    try {
+      URI uri = new URI(text);
+      boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+      return web && uri.getHost() != null && uri.getRawUserInfo() == null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+
+  /** A URL without the slash at its end. */
+  static Optional<String> baseUrl(Scalar value, Binder in) {
+    return url(value, in).map(url -> url.replaceFirst("/$", ""));
+  }
+
+  static Optional<Path> path(Scalar value, Binder in) {
+    try {
+      return Optional.of(in.folder().resolve(value.text()).normalize());
+    } catch (InvalidPathException e) {
+      return in.<Path>isNo(value, "path", "write a path").or(() -> Optional.of(in.folder()));
+    }
+  }
+
+  /**
+   * A reference to a secret. The value is shown neither in the message nor in the source line of
+   * the rendered problem: who mistakes this key for one that takes the secret itself has written it
+   * there.
+   */
+  static ValueForm<SecretReference> secret(String key) {
+    return (value, in) -> {
+      if (value.text().matches("env:[A-Za-z_][A-Za-z0-9_]*|file:/.+")) {
+        return Optional.of(new SecretReference(value.text()));
+      }
+      Place place = value.place();
+      String where = place.line() > 0 ? " in line " + place.line() : "";
+      in.refuse(
+          Place.ofFile(place.file()),
+          "\"%s\"%s is no reference to a secret (its value is not shown)".formatted(key, where),
+          "write where the secret is: env:NAME or file:/absolute/path");
+      return Optional.empty();
+    };
+  }
+}
