@@ -135,7 +135,7 @@ public final class HandsActivity implements DynamicActivity {
         };
     try (TemporalAttempt attempt = attempt(call, context, pass)) {
       try {
-        I input = new Inputs(hand.contract().name()).decode(call.input(), hand.contract().input());
+        I input = Inputs.decode(hand.contract(), call.input());
         if (ActivityNames.isLook(name)) {
           return departure.ready(hand.look(input, attempt));
         }

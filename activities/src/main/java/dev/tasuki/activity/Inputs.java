@@ -1,18 +1,20 @@
 package dev.tasuki.activity;
 
-import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.ContractSchema.Input;
+import dev.tasuki.given.GivenInputs;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.type.DurationText;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.time.Duration;
-import java.util.Collection;
+import dev.tasuki.type.ValueType;
+import dev.tasuki.yaml.SourceText;
+import dev.tasuki.yaml.YamlNode;
+import dev.tasuki.yaml.YamlReader;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,37 +24,44 @@ import java.util.TreeMap;
  * The checker has proved most of it; what templates gave is only known now.
  */
 final class Inputs {
-  private final String action;
+  /** A list can have thousands of wrong items, and the failure stands in the history. */
+  private static final int MOST_COMPLAINTS = 10;
 
-  Inputs(String action) {
-    this.action = action;
-  }
+  private Inputs() {}
 
   /**
    * The input record, with presets for what was left out.
    *
    * @throws RunbookException {@code INPUT_INVALID}
    */
-  <I extends Record> I decode(SortedMap<String, Object> given, Class<I> type) {
+  static <I extends Record> I decode(
+      ActionContract<I, ?> contract, SortedMap<String, Object> given) {
+    String action = contract.name();
+    // Constants that this release does not list are left to the hand: another one checked the run.
+    List<Input> inputs =
+        contract.choose(given) instanceof ContractFacts facts
+            ? facts.schema().inputs()
+            : ContractSchema.inputsOf(contract.input());
     SortedMap<String, Object> rest = new TreeMap<>(given);
     SortedMap<String, Object> complete = new TreeMap<>();
-    for (RecordComponent component : type.getRecordComponents()) {
-      Object value = rest.remove(component.getName());
-      if (value == null) {
-        Optional<Object> preset = preset(component);
-        if (preset.isEmpty() && component.getType() != Optional.class) {
-          throw invalid("input \"" + component.getName() + "\" is missing");
-        }
-        preset.ifPresent(found -> complete.put(component.getName(), found));
-      } else {
-        complete.put(component.getName(), checked(component, value));
+    for (Input input : inputs) {
+      Optional<Object> value =
+          Optional.ofNullable(rest.remove(input.name())).or(() -> preset(input));
+      if (value.isPresent()) {
+        complete.put(input.name(), typed(action, input, value.get()));
+      } else if (input.required()) {
+        throw invalid(action, "input \"" + input.name() + "\" is missing");
       }
     }
     if (!rest.isEmpty()) {
-      throw invalid("there is no input \"" + rest.firstKey() + "\"");
+      throw invalid(action, "there is no input \"" + rest.firstKey() + "\"");
+    }
+    List<String> complaints = GivenInputs.complaints(inputs, given);
+    if (!complaints.isEmpty()) {
+      throw invalid(action, String.join("; ", complaints.stream().limit(MOST_COMPLAINTS).toList()));
     }
     try {
-      return Json.convert(complete, type);
+      return Json.convert(complete, contract.input());
     } catch (IllegalArgumentException e) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
@@ -61,77 +70,28 @@ final class Inputs {
     }
   }
 
-  private Optional<Object> preset(RecordComponent component) {
-    Preset preset = component.getAnnotation(Preset.class);
-    if (preset == null) {
-      return Optional.empty();
+  /** Presets are written as in a runbook, so that lists and maps are YAML. */
+  private static Optional<Object> preset(Input input) {
+    if (input.type() instanceof ValueType.Listing || input.type() instanceof ValueType.Mapping) {
+      return input
+          .preset()
+          .flatMap(text -> YamlReader.read(new SourceText(input.name(), text), new Problems()))
+          .map(YamlNode::toJson);
     }
-    if (Collection.class.isAssignableFrom(component.getType())) {
-      return Optional.of(Json.read(preset.value(), List.class));
-    }
-    if (Map.class.isAssignableFrom(component.getType())) {
-      return Optional.of(Json.read(preset.value(), Map.class));
-    }
-    return Optional.of(checked(component, preset.value()));
+    return input.preset().map(Object.class::cast);
   }
 
-  private Object checked(RecordComponent component, Object value) {
-    Object plain = isDuration(component) ? duration(component, value).toString() : value;
-    Bounds bounds = component.getAnnotation(Bounds.class);
-    if (bounds != null) {
-      check(component, plain, bounds);
+  private static Object typed(String action, Input input, Object value) {
+    if (!(input.type() instanceof ValueType.Span)) {
+      return GivenInputs.typed(value, input.type());
     }
-    return plain;
+    String what = "input " + input.name();
+    return DurationText.parse(value.toString())
+        .orElseThrow(() -> invalid(action, DurationText.complaint(what, GivenInputs.shown(value))))
+        .toString();
   }
 
-  private void check(RecordComponent component, Object value, Bounds bounds) {
-    String name = component.getName();
-    if (!bounds.min().isEmpty() && compare(component, value, bounds.min()) < 0) {
-      throw invalid("input \"%s\" is below its minimum of %s".formatted(name, bounds.min()));
-    }
-    if (!bounds.max().isEmpty() && compare(component, value, bounds.max()) > 0) {
-      throw invalid("input \"%s\" is beyond its maximum of %s".formatted(name, bounds.max()));
-    }
-    if (!bounds.pattern().isEmpty() && !String.valueOf(value).matches(bounds.pattern())) {
-      throw invalid(
-          "input \"%s\" is \"%s\", which is not written as %s"
-              .formatted(name, shortened(value), bounds.pattern()));
-    }
-  }
-
-  private int compare(RecordComponent component, Object value, String bound) {
-    if (isDuration(component)) {
-      return duration(component, value).compareTo(duration(component, bound));
-    }
-    return switch (value) {
-      case Number number -> Double.compare(number.doubleValue(), Double.parseDouble(bound));
-      case Collection<?> list -> Integer.compare(list.size(), Integer.parseInt(bound));
-      case Map<?, ?> map -> Integer.compare(map.size(), Integer.parseInt(bound));
-      case Object text -> Integer.compare(String.valueOf(text).length(), Integer.parseInt(bound));
-    };
-  }
-
-  private Duration duration(RecordComponent component, Object value) {
-    return DurationText.parse(String.valueOf(value))
-        .orElseThrow(
-            () ->
-                invalid(DurationText.complaint("input " + component.getName(), shortened(value))));
-  }
-
-  private static boolean isDuration(RecordComponent component) {
-    Type type = component.getGenericType();
-    return type == Duration.class
-        || (type instanceof ParameterizedType optional
-            && optional.getRawType() == Optional.class
-            && optional.getActualTypeArguments()[0] == Duration.class);
-  }
-
-  private static String shortened(Object value) {
-    String text = String.valueOf(value).replace("\n", "\\n").replaceAll("\\p{Cntrl}", " ");
-    return text.length() <= 80 ? text : text.substring(0, 79) + "…";
-  }
-
-  private RunbookException invalid(String complaint) {
+  private static RunbookException invalid(String action, String complaint) {
     return new RunbookException(
         RunbookError.INPUT_INVALID, "%s cannot be called: %s".formatted(action, complaint));
   }

@@ -145,7 +145,7 @@ class ChangedTargetTest {
   }
 
   private static <I extends Record> I input(Hand<I, ?> hand, ActionCall call) {
-    return new Inputs(hand.contract().name()).decode(call.input(), hand.contract().input());
+    return Inputs.decode(hand.contract(), call.input());
   }
 
   private static <I extends Record> void act(Hand<I, ?> hand, ActionCall call) {

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.type.ValueType;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,13 @@ class ContractsTest {
       }
     }
 
-    assertThat(new Inputs(contract.name()).decode(example, contract.input())).isNotNull();
+    // The fields of "params" are those of the operation in the example.
+    example.computeIfPresent("params", (_, _) -> Map.of("name", "prod-a"));
+    assertThat(Inputs.decode(contract, example)).isNotNull();
+
+    contract.facts(example).schema().inputs().stream()
+        .filter(input -> !input.required() && !input.constant())
+        .forEach(input -> example.remove(input.name()));
+    assertThat(Inputs.decode(contract, example)).as("with its presets").isNotNull();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.catalogue.people.DoTask;
+import dev.tasuki.catalogue.probe.TcpProbe;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class InputsTest {
   private static DrainNode.Input drain(Map<String, Object> given) {
-    return new Inputs("kubernetes.drain-node").decode(new TreeMap<>(given), DrainNode.Input.class);
+    return Inputs.decode(DrainNode.CONTRACT, new TreeMap<>(given));
   }
 
   @Test
@@ -39,10 +40,9 @@ class InputsTest {
   @Test
   void enumsAndListsAreRead() {
     ListObjects.Input input =
-        new Inputs("kubernetes.list")
-            .decode(
-                new TreeMap<>(Map.of("kind", "Node", "labelKeys", List.of("zone"))),
-                ListObjects.Input.class);
+        Inputs.decode(
+            ListObjects.CONTRACT,
+            new TreeMap<>(Map.of("kind", "Node", "labelKeys", List.of("zone"))));
 
     assertThat(input).isEqualTo(new ListObjects.Input("Node", "", "", "", "", List.of("zone")));
   }
@@ -59,7 +59,7 @@ class InputsTest {
   }
 
   private static DoTask.Input task(Map<String, Object> given) {
-    return new Inputs("people.task").decode(new TreeMap<>(given), DoTask.Input.class);
+    return Inputs.decode(DoTask.CONTRACT, new TreeMap<>(given));
   }
 
   @Test
@@ -67,10 +67,27 @@ class InputsTest {
     refused(Map.of(), "input \"node\" is missing");
     refused(Map.of("node", "n1", "forse", true), "there is no input \"forse\"");
     refused(Map.of("node", "N1; rm -rf /"), "input \"node\" is \"N1; rm -rf /\"");
-    refused(Map.of("node", "n1", "within", "4h"), "input \"within\" is beyond its maximum of 3h");
-    refused(Map.of("node", "n1", "within", "0s"), "input \"within\" is below its minimum of 1s");
+    refused(
+        Map.of("node", "n1", "within", "4h"),
+        "input \"within\" is 4h, expected at least 1s and at most 3h");
+    refused(Map.of("node", "n1", "within", "0s"), "input \"within\" is 0s, expected at least 1s");
     refused(Map.of("node", "n1", "within", "90"), "has no unit");
-    refused(Map.of("node", "n1", "force", "perhaps"), "an input is of the wrong type");
+    refused(Map.of("node", "n1", "force", "perhaps"), "\"force\" is \"perhaps\", expected bool");
+  }
+
+  @Test
+  void whatATemplateGivesAsAnotherTypeCountsByItsValue() {
+    assertThat(drain(Map.of("node", 17, "force", "True")))
+        .isEqualTo(drain(Map.of("node", "17", "force", true)));
+    assertThat(port("443")).isEqualTo(443);
+    assertThat(port(443.0)).isEqualTo(443);
+    assertThatThrownBy(() -> port("99999")).hasMessageContaining("at most 65535");
+    assertThatThrownBy(() -> port(443.5)).hasMessageContaining("expected int");
+  }
+
+  private static long port(Object given) {
+    return Inputs.decode(TcpProbe.CONTRACT, new TreeMap<>(Map.of("host", "db", "port", given)))
+        .port();
   }
 
   private static void refused(Map<String, Object> given, String complaint) {

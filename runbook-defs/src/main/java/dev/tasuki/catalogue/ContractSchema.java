@@ -170,6 +170,11 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     return new ContractSchema(inputs, read.output(), read.outputs());
   }
 
+  /** What an input record says by itself, whatever variants the catalogue knows. */
+  public static List<Input> inputsOf(Class<? extends Record> input) {
+    return SchemaReader.inputs(input);
+  }
+
   public Optional<Input> input(String name) {
     return inputs.stream().filter(input -> input.name().equals(name)).findFirst();
   }

@@ -1,7 +1,8 @@
 package dev.tasuki.check;
 
-import com.google.re2j.Pattern;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.InputLimits;
+import dev.tasuki.catalogue.InputLimits.BrokenLimit;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.outline.Spot;
 import dev.tasuki.problem.NearestName;
@@ -17,8 +18,6 @@ import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Listing;
 import dev.tasuki.yaml.YamlNode.Mapping;
 import dev.tasuki.yaml.YamlNode.Scalar;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Checks the value of one input, literal or template, against its type and bounds. */
@@ -45,7 +44,7 @@ final class InputValue {
       case Listing list -> {
         if (type instanceof ValueType.Listing expected) {
           list.items().forEach(item -> item(item, expected.of()));
-          bounds(list, BigDecimal.valueOf(list.items().size()), " items");
+          limits(list, type, list.items());
         } else if (type instanceof ValueType.Dyn) {
           list.items().forEach(item -> item(item, type));
         } else {
@@ -70,8 +69,10 @@ final class InputValue {
 
   private void mapping(Mapping map, ValueType type) {
     switch (type) {
-      case ValueType.Mapping expected ->
-          map.entries().forEach(entry -> entry(entry, expected.of()));
+      case ValueType.Mapping expected -> {
+        map.entries().forEach(entry -> entry(entry, expected.of()));
+        limits(map, type, map.entries());
+      }
       case ValueType.Dyn _ -> map.entries().forEach(entry -> entry(entry, type));
       case ValueType.Structure _ -> fields(map);
       case ValueType.Text _,
@@ -202,34 +203,28 @@ final class InputValue {
 
   private void literal(Scalar scalar, String text, ValueType type) {
     switch (type) {
-      case ValueType.Text expected -> text(scalar, text);
-      case ValueType.Int expected -> {
-        if (scalar.value() instanceof Long number) {
-          bounds(scalar, BigDecimal.valueOf(number), "");
-        } else {
+      case ValueType.Text _, ValueType.Secret _ -> limits(scalar, type, text);
+      case ValueType.Int _ when scalar.value() instanceof Long n -> limits(scalar, type, n);
+      case ValueType.Real _ when scalar.value() instanceof Number n -> limits(scalar, type, n);
+      case ValueType.Bool _ when scalar.value() instanceof Boolean -> {}
+      case ValueType.Span _ when DurationText.parse(text).isPresent() -> limits(scalar, type, text);
+      case ValueType.Span _ ->
+          subject.error(
+              RunbookError.INPUT_INVALID,
+              scalar.place(),
+              DurationText.complaint(input.name(), text));
+      case ValueType.Moment _ when MomentText.parse(text).isPresent() -> {}
+      case ValueType.Moment _ ->
+          wrong(scalar, "\"" + text + "\"", type, Optional.of(MomentText.mend(text)));
+      case ValueType.Dyn _ -> letters(scalar);
+      case ValueType.Maybe maybe -> literal(scalar, text, maybe.of());
+      case ValueType.Int _,
+          ValueType.Real _,
+          ValueType.Bool _,
+          ValueType.Listing _,
+          ValueType.Mapping _,
+          ValueType.Structure _ ->
           wrong(scalar, scalar.kind(), type);
-        }
-      }
-      case ValueType.Real expected -> {
-        if (scalar.value() instanceof Number number) {
-          bounds(scalar, new BigDecimal(number.toString()), "");
-        } else {
-          wrong(scalar, scalar.kind(), type);
-        }
-      }
-      case ValueType.Bool expected -> {
-        if (!(scalar.value() instanceof Boolean)) {
-          wrong(scalar, scalar.kind(), type);
-        }
-      }
-      case ValueType.Span expected -> duration(scalar, text);
-      case ValueType.Moment expected -> moment(scalar, text);
-      case ValueType.Dyn expected -> letters(scalar);
-      case ValueType.Listing expected -> wrong(scalar, scalar.kind(), type);
-      case ValueType.Mapping expected -> wrong(scalar, scalar.kind(), type);
-      case ValueType.Structure expected -> wrong(scalar, scalar.kind(), type);
-      case ValueType.Maybe expected -> literal(scalar, text, expected.of());
-      case ValueType.Secret expected -> text(scalar, text);
     }
   }
 
@@ -244,77 +239,26 @@ final class InputValue {
     }
   }
 
-  private void text(Scalar scalar, String text) {
-    if (!input.words().isEmpty() && !input.words().contains(text)) {
+  private void limits(YamlNode written, ValueType type, Object value) {
+    Optional<BrokenLimit> broken = new InputLimits(input, VisibleText::of).brokenBy(type, value);
+    if (broken.isPresent()) {
       Problem problem =
-          Problem.error(
-              RunbookError.INPUT_INVALID,
-              scalar.place(),
-              "the input \"%s\" is \"%s\", expected one of: %s"
-                  .formatted(input.name(), text, words()));
-      subject.add(
-          NearestName.of(text, input.words())
-              .map(word -> problem.withHint("did you mean \"" + word + "\"?"))
-              .orElse(problem));
-      return;
-    }
-    if (input.pattern().filter(pattern -> !Pattern.matches(pattern, text)).isPresent()) {
-      subject.error(
-          RunbookError.INPUT_INVALID,
-          scalar.place(),
-          "the input \"%s\" is \"%s\", which does not match %s"
-              .formatted(input.name(), VisibleText.of(text), input.pattern().get()),
-          text.endsWith("\n") && !text.strip().contains("\n")
-              ? PatternFit.withoutLineEnd()
-              : "such as \"" + input.example() + "\"");
-      return;
-    }
-    if (input.type() instanceof ValueType.Text) {
-      bounds(scalar, BigDecimal.valueOf(text.codePointCount(0, text.length())), " characters");
+          Problem.error(RunbookError.INPUT_INVALID, written.place(), broken.get().message());
+      subject.add(hint(broken.get(), value.toString()).map(problem::withHint).orElse(problem));
     }
   }
 
-  private void duration(Scalar scalar, String text) {
-    Optional<Duration> duration = DurationText.parse(text);
-    if (duration.isEmpty()) {
-      subject.error(
-          RunbookError.INPUT_INVALID, scalar.place(), DurationText.complaint(input.name(), text));
-      return;
-    }
-    Optional<Duration> min = input.min().flatMap(DurationText::parse);
-    Optional<Duration> max = input.max().flatMap(DurationText::parse);
-    if (min.filter(bound -> duration.get().compareTo(bound) < 0).isPresent()
-        || max.filter(bound -> duration.get().compareTo(bound) > 0).isPresent()) {
-      outside(scalar, text, "");
-    }
-  }
-
-  private void moment(Scalar scalar, String text) {
-    if (MomentText.parse(text).isEmpty()) {
-      wrong(scalar, "\"" + text + "\"", new ValueType.Moment(), Optional.of(MomentText.mend(text)));
-    }
-  }
-
-  private void bounds(YamlNode value, BigDecimal size, String unit) {
-    Optional<BigDecimal> min = input.min().map(BigDecimal::new);
-    Optional<BigDecimal> max = input.max().map(BigDecimal::new);
-    if (min.filter(bound -> size.compareTo(bound) < 0).isPresent()
-        || max.filter(bound -> size.compareTo(bound) > 0).isPresent()) {
-      outside(value, size.toPlainString() + unit, unit);
-    }
-  }
-
-  private void outside(YamlNode value, String shown, String unit) {
-    subject.error(
-        RunbookError.INPUT_INVALID,
-        value.place(),
-        "the input \"%s\" is %s, expected %s%s%s"
-            .formatted(
-                input.name(),
-                shown,
-                input.min().map(min -> "at least " + min).orElse(""),
-                input.min().isPresent() && input.max().isPresent() ? " and " : "",
-                input.max().map(max -> "at most " + max).orElse("") + unit));
+  private Optional<String> hint(BrokenLimit broken, String text) {
+    return switch (broken.kind()) {
+      case WORDS ->
+          NearestName.of(text, input.words()).map(word -> "did you mean \"" + word + "\"?");
+      case PATTERN ->
+          Optional.of(
+              text.endsWith("\n") && !text.strip().contains("\n")
+                  ? PatternFit.withoutLineEnd()
+                  : "such as \"" + input.example() + "\"");
+      case BOUNDS -> Optional.empty();
+    };
   }
 
   private void wrong(YamlNode value, String given, ValueType type) {

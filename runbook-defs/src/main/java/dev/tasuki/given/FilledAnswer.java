@@ -6,7 +6,6 @@ import dev.tasuki.problem.NearestName;
 import dev.tasuki.type.ValueType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -43,19 +42,21 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
     ValueType type = path.matches() ? output : new ValueType.Dyn();
     if (path.matches()) {
       for (String name : path.group(1).substring(1).split("\\.", -1)) {
-        type = field(type, name).orElse(new ValueType.Dyn());
+        type = fieldType(type, name);
       }
     }
     return type;
   }
 
-  private static Optional<ValueType> field(ValueType type, String name) {
+  /** {@code Dyn} where there is no such field. */
+  static ValueType fieldType(ValueType type, String name) {
     return type instanceof ValueType.Structure structure
         ? structure.fields().stream()
             .filter(field -> field.name().equals(name))
             .map(ValueType.Field::type)
             .findFirst()
-        : Optional.empty();
+            .orElse(new ValueType.Dyn())
+        : new ValueType.Dyn();
   }
 
   /** The same with text as values of the fields' types. */

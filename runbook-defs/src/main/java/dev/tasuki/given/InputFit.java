@@ -1,19 +1,16 @@
 package dev.tasuki.given;
 
-import com.google.re2j.Pattern;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.InputLimits;
+import dev.tasuki.catalogue.InputLimits.LimitKind;
 import dev.tasuki.json.Json;
 import dev.tasuki.type.DurationText;
+import dev.tasuki.type.MomentText;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.VisibleText;
-import java.math.BigDecimal;
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Whether a JSON value is one that an input takes. */
 final class InputFit {
@@ -33,24 +30,26 @@ final class InputFit {
 
   private void fits(Object value, ValueType type) {
     switch (type) {
-      case ValueType.Text _ when value instanceof String text -> text(text);
+      case ValueType.Text _ when value instanceof String -> limits(type, value);
       case ValueType.Secret _ when value instanceof String text && text.startsWith("secret:") ->
-          text(text);
+          limits(type, value);
       case ValueType.Int _ when value instanceof Long || value instanceof Integer ->
-          bounds(new BigDecimal(value.toString()), "");
-      case ValueType.Real _ when value instanceof Number number ->
-          bounds(new BigDecimal(number.toString()), "");
+          limits(type, value);
+      case ValueType.Real _ when value instanceof Number -> limits(type, value);
       case ValueType.Bool _ when value instanceof Boolean -> {}
       case ValueType.Span _
           when value instanceof String text && DurationText.parse(text).isPresent() ->
-          duration(text, DurationText.parse(text).get());
-      case ValueType.Moment _ when value instanceof String text && moment(text) -> {}
+          limits(type, value);
+      case ValueType.Moment _
+          when value instanceof String text && MomentText.parse(text).isPresent() -> {}
       case ValueType.Listing list when value instanceof List<?> items -> {
         items.forEach(item -> fits(item, list.of()));
-        bounds(BigDecimal.valueOf(items.size()), " items");
+        limits(type, items);
       }
-      case ValueType.Mapping map when value instanceof Map<?, ?> entries ->
-          entries.values().forEach(entry -> fits(entry, map.of()));
+      case ValueType.Mapping map when value instanceof Map<?, ?> entries -> {
+        entries.values().forEach(entry -> fits(entry, map.of()));
+        limits(type, entries.values());
+      }
       case ValueType.Structure _ when value instanceof Map<?, ?> fields -> fields(fields);
       case ValueType.Maybe maybe -> fits(value, maybe.of());
       case ValueType.Dyn _ -> {}
@@ -97,54 +96,12 @@ final class InputFit {
     }
   }
 
-  private void text(String text) {
-    if (!input.words().isEmpty() && !input.words().contains(text)) {
-      complaints.add(
-          "the input \"%s\" is \"%s\", expected one of: %s"
-              .formatted(input.name(), shown(text), String.join(", ", input.words())));
-    } else if (input.pattern().filter(pattern -> !Pattern.matches(pattern, text)).isPresent()) {
-      complaints.add(
-          "the input \"%s\" is \"%s\", which does not match %s; such as \"%s\""
-              .formatted(input.name(), shown(text), input.pattern().get(), input.example()));
-    } else if (input.type() instanceof ValueType.Text) {
-      bounds(BigDecimal.valueOf(text.codePointCount(0, text.length())), " characters");
-    }
-  }
-
-  private void duration(String text, Duration duration) {
-    Optional<Duration> min = input.min().flatMap(DurationText::parse);
-    Optional<Duration> max = input.max().flatMap(DurationText::parse);
-    if (min.filter(bound -> duration.compareTo(bound) < 0).isPresent()
-        || max.filter(bound -> duration.compareTo(bound) > 0).isPresent()) {
-      outside(text, "");
-    }
-  }
-
-  private static boolean moment(String text) {
-    try {
-      return Instant.parse(text) != null;
-    } catch (DateTimeException e) {
-      return false;
-    }
-  }
-
-  private void bounds(BigDecimal size, String unit) {
-    boolean below = input.min().filter(min -> size.compareTo(new BigDecimal(min)) < 0).isPresent();
-    boolean above = input.max().filter(max -> size.compareTo(new BigDecimal(max)) > 0).isPresent();
-    if (below || above) {
-      outside(size.toPlainString() + unit, unit);
-    }
-  }
-
-  private void outside(String given, String unit) {
-    complaints.add(
-        "the input \"%s\" is %s, expected %s%s%s"
-            .formatted(
-                input.name(),
-                shown(given),
-                input.min().map(min -> "at least " + min).orElse(""),
-                input.min().isPresent() && input.max().isPresent() ? " and " : "",
-                input.max().map(max -> "at most " + max).orElse("") + unit));
+  private void limits(ValueType type, Object value) {
+    String example = "; such as \"" + input.example() + "\"";
+    new InputLimits(input, InputFit::shown)
+        .brokenBy(type, value)
+        .map(broken -> broken.message() + (broken.kind() == LimitKind.PATTERN ? example : ""))
+        .ifPresent(complaints::add);
   }
 
   static String shown(Object value) {

@@ -27,6 +27,7 @@ class ProblemTextTest {
   private static final List<String> RULES =
       List.of(
           "catalogue/Choice.java",
+          "catalogue/InputLimits.java",
           "check",
           "configuration",
           "expression/TemplateText.java",
