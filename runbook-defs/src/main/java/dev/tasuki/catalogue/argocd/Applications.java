@@ -8,8 +8,6 @@ import java.util.List;
 
 /** What the contracts on Applications have in common. */
 final class Applications {
-  static final String NAME = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
-  static final String NAMESPACE = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
 
   /** A Git revision, a Helm chart's version, or nothing. */
   static final String REVISION = "([A-Za-z0-9*~^<>=][-A-Za-z0-9_./+*~^<>=]{0,127})?";

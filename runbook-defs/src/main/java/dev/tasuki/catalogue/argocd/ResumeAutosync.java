@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -33,12 +34,12 @@ public final class ResumeAutosync {
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
+          @Bounds(pattern = Patterns.NAME)
           String application,
       @Describe(value = "Namespace of the Application.", example = "argocd")
           @Targets
           @Preset("argocd")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace) {}
 
   public record Output(

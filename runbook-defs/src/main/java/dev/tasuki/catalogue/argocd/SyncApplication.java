@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -51,12 +52,12 @@ public final class SyncApplication {
   public record Input(
       @Describe(value = "Name of the Application.", example = "shop-api")
           @Targets
-          @Bounds(pattern = Applications.NAME)
+          @Bounds(pattern = Patterns.NAME)
           String application,
       @Describe(value = "Namespace of the Application.", example = "argocd")
           @Targets
           @Preset("argocd")
-          @Bounds(pattern = Applications.NAMESPACE)
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(
               value = "The revision of its one source; empty for the one that it follows.",

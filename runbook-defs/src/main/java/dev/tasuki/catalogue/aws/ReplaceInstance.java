@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.aws;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -54,9 +55,9 @@ public final class ReplaceInstance {
   private ReplaceInstance() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
+      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
+          @Bounds(pattern = Patterns.NAME)
           String node,
       @Describe(
               value =

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.certmanager;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -51,11 +52,11 @@ public final class RenewCertificate {
   public record Input(
       @Describe(value = "Name of the Certificate.", example = "shop-tls")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
+          @Bounds(pattern = Patterns.NAME)
           String certificate,
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "How long issuing may take.", example = "5m")
           @Preset("5m")
@@ -76,7 +77,7 @@ public final class RenewCertificate {
           String notAfter,
       @Describe(value = "The Secret that holds it.", example = "shop-tls") @Bounds(max = "253")
           String secret,
-      @Describe(value = "UID of the Certificate.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "UID of the Certificate.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -40,14 +41,14 @@ public final class HelmHistory {
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
               example = "helm")
           @Constant
-          @Bounds(pattern = "[a-z][a-z0-9]*(-[a-z0-9]+)*")
+          @Bounds(pattern = Patterns.LISTED)
           String image,
       @Describe(value = "Namespace of the Job.", example = "ops")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Service account whose token the Job has.", example = "helm")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
+          @Bounds(pattern = Patterns.NAME)
           String serviceAccount,
       @Describe(value = "Name of the release.", example = "shop")
           @Targets
@@ -55,7 +56,7 @@ public final class HelmHistory {
           String release,
       @Describe(value = "Namespace of the release.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String releaseNamespace,
       @Describe(value = "How long the Job may run.", example = "2m")
           @Preset("2m")

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -67,7 +68,7 @@ public final class ApplyObject {
       @Describe(value = "Its namespace; left out for a kind that has none.", example = "shop")
           @Targets
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
           String name,
@@ -91,8 +92,7 @@ public final class ApplyObject {
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "There was none before.", example = "true") boolean created,
-      @Describe(value = "UID of the object.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the object.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version before; empty if there was none.", example = "184460")
           @Bounds(max = "64")

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
@@ -48,9 +49,7 @@ public final class CordonNode {
                   "False if somebody else had cordoned the node; true also if a lost attempt of this run had.",
               example = "true")
           boolean changed,
-      @Describe(
-              value = "UID of the node that is cordoned.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "UID of the node that is cordoned.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
       @Describe(

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -58,7 +59,7 @@ public final class DebugPod {
           String image,
       @Describe(value = "Namespace of the pod.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Name of the pod.", example = "api-7c9d8-x2x4z")
           @Targets
@@ -69,7 +70,7 @@ public final class DebugPod {
               example = "api")
           @Targets
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String container,
       @Describe(
               value = "Arguments of the image's program, each as it is.",
@@ -90,7 +91,6 @@ public final class DebugPod {
               example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
           @Bounds(max = "63")
           String container,
-      @Describe(value = "UID of the pod.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the pod.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid) {}
 }

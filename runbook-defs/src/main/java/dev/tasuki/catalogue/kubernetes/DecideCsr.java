@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -109,8 +110,7 @@ public final class DecideCsr {
   public record Output(
       @Describe(value = "False if it was decided so already, by somebody else.", example = "true")
           boolean changed,
-      @Describe(value = "UID of the request.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the request.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
           String resourceVersionBefore,

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -66,13 +67,13 @@ public final class DeleteObject {
       @Describe(value = "Its namespace; left out for a kind that has none.", example = "shop")
           @Targets
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
           String name,
       @Describe(
               value = "The UID it has to have: not another object that has taken its name.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+              example = Patterns.UID_EXAMPLE)
           @Targets
           @Bounds(min = "1", max = "64")
           String uid,
@@ -121,9 +122,7 @@ public final class DeleteObject {
               value = "It is gone; false where it was still there when `within` was over.",
               example = "true")
           boolean gone,
-      @Describe(value = "Its UID.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
-          String uid,
+      @Describe(value = "Its UID.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64") String uid,
       @Describe(
               value = "Its version when its deletion was asked for; empty if it was gone.",
               example = "184460")

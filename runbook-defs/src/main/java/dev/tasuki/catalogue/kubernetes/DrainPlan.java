@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import java.util.List;
 
 /**
@@ -25,7 +26,7 @@ public final class DrainPlan {
   private DrainPlan() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
+      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 

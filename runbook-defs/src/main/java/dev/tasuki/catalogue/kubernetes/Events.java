@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ public final class Events {
   public record Input(
       @Describe(value = "Only of this namespace; empty for all.", example = "shop")
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(value = "Only about objects of this kind; empty for all.", example = "Pod")
           @Preset("")

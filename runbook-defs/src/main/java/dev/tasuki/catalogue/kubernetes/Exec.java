@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -76,7 +77,7 @@ public final class Exec {
           String again,
       @Describe(value = "Namespace of the pod.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Name of the pod.", example = "api-7c9d8-x2x4z")
           @Targets
@@ -85,7 +86,7 @@ public final class Exec {
       @Describe(value = "Name of the container; empty for the pod's only one.", example = "api")
           @Targets
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String container,
       @Describe(value = "Arguments of the command, each as it is.", example = "[ \"-h\", /data ]")
           @Preset("[]")
@@ -120,7 +121,6 @@ public final class Exec {
               value = "What it wrote to its standard error; likewise.",
               example = "{ text: \"\" }")
           Written errors,
-      @Describe(value = "UID of the pod.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the pod.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid) {}
 }

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
@@ -39,18 +40,18 @@ public final class ForceDeletePod {
   public record Input(
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "db-0") @Targets @Bounds(pattern = Patterns.NAME)
           String pod,
-      @Describe(value = "The UID it has to have.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "The UID it has to have.", example = Patterns.UID_EXAMPLE)
           @Targets
           @Bounds(min = "1", max = "64")
           String uid) {}
 
   public record Output(
       @Describe(value = "False if it was gone already.", example = "true") boolean changed,
-      @Describe(value = "The node it was bound to.", example = "ip-10-0-1-17.ec2.internal")
+      @Describe(value = "The node it was bound to.", example = Patterns.NODE_EXAMPLE)
           @Bounds(max = "253")
           String nodeName,
       @Describe(

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
@@ -41,7 +42,7 @@ public final class GetObject {
           String apiVersion,
       @Describe(value = "Its namespace; left out for a kind that has none.", example = "shop")
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Bounds(pattern = Patterns.NAME)
           String name) {}

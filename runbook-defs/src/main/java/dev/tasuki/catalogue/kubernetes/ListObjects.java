@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
@@ -43,7 +44,7 @@ public final class ListObjects {
                   "Only objects of this namespace; empty for all, and always for a kind that has none.",
               example = "shop")
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(
               value = "Only objects whose labels fit this selector; empty for all.",

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -99,9 +100,7 @@ public final class NodeLogs {
               example = "s3://evidence-prod/incidents/INC-1234/n1-tasuki-1f0b-1.tar.gz")
           @Bounds(max = "1024")
           String artifact,
-      @Describe(
-              value = "UID of the NodeDiagnostic.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "UID of the NodeDiagnostic.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid) {}
 }

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class PodLogs {
 
   public record Input(
       @Describe(value = "Namespace of the pods.", example = "shop")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Labels of the pods; empty together with `pod` only.", example = "app=api")
           @Preset("")

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -42,7 +43,7 @@ public final class PrunePods {
   public record Input(
       @Describe(value = "Their namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(
               value = "Only pods whose labels fit this selector; empty for all.",

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
@@ -60,7 +61,7 @@ public final class QuarantinePods {
   public record Input(
       @Describe(value = "Their namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Their names.", example = "[ api-7c9d8-x2x4z ]")
           @Targets
@@ -98,9 +99,7 @@ public final class QuarantinePods {
   /** A pod in quarantine. */
   public record Held(
       @Describe(value = "Its name.", example = "api-7c9d8-x2x4z") @Bounds(max = "253") String name,
-      @Describe(value = "Its UID.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
-          String uid,
+      @Describe(value = "Its UID.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64") String uid,
       @Describe(value = "The labels that it had.", example = "{ app: api }") @Bounds(max = "64")
           SortedMap<String, String> labels) {
     public Held {

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
@@ -123,7 +124,7 @@ public final class Rollout {
           String kind,
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
           String name,
@@ -138,8 +139,7 @@ public final class Rollout {
   public record Output(
       @Describe(value = "False if the workload was as asked for already.", example = "true")
           boolean changed,
-      @Describe(value = "UID of the workload.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(
               value =

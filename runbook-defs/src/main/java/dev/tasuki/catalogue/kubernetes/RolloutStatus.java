@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Variant;
@@ -51,8 +52,7 @@ public final class RolloutStatus {
           @Constant
           @Bounds(max = "63")
           String kind,
-      @Describe(value = "Its namespace.", example = "shop")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+      @Describe(value = "Its namespace.", example = "shop") @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Bounds(pattern = Patterns.NAME) String name,
       @Describe(value = "How long all pods have to have been ready, for `stable`.", example = "5m")
@@ -78,8 +78,7 @@ public final class RolloutStatus {
               example = "2 of 3 pods are of the present template")
           @Bounds(max = "512")
           String because,
-      @Describe(value = "UID of the workload.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(value = "Its generation.", example = "17") long generation,
       @Describe(value = "Of a Deployment, its revision; else 0.", example = "12") long revision,

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -62,7 +63,7 @@ public final class RunJob {
           String image,
       @Describe(value = "Namespace of the Job.", example = "ops")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(
               value = "Arguments of the image's program, each as it is.",
@@ -116,7 +117,6 @@ public final class RunJob {
       @Describe(value = "Name of its pod; empty if it had none.", example = "tasuki-1f0b-1-x2x4z")
           @Bounds(max = "253")
           String pod,
-      @Describe(value = "UID of the Job.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the Job.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid) {}
 }

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
@@ -81,7 +82,7 @@ public final class Scale {
           String kind,
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
           String name,
@@ -109,8 +110,7 @@ public final class Scale {
               example = "HorizontalPodAutoscaler/api")
           @Bounds(max = "320")
           String scaledBy,
-      @Describe(value = "UID of the workload.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
           String resourceVersionBefore,

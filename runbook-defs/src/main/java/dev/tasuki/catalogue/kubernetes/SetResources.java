@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
@@ -27,6 +28,8 @@ public final class SetResources {
 
   /** Approval fact: requests and limits of the container now; in place, of each pod's. */
   public static final String RESOURCES = "resources";
+
+  static final String QUANTITY = "(none|[0-9]{1,9}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)?";
 
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("kubernetes.set-resources", Input.class, Output.class)
@@ -67,35 +70,35 @@ public final class SetResources {
           String kind,
       @Describe(value = "Its namespace.", example = "shop")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
           String name,
       @Describe(value = "Name of the container.", example = "api")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String container,
       @Describe(
               value = "Memory it requests; `none` for nothing, empty: as it is.",
               example = "512Mi")
           @Preset("")
-          @Bounds(pattern = "(none|[0-9]{1,9}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)?")
+          @Bounds(pattern = QUANTITY)
           String memoryRequest,
       @Describe(value = "Memory it may use; `none` for nothing, empty: as it is.", example = "1Gi")
           @Preset("")
-          @Bounds(pattern = "(none|[0-9]{1,9}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)?")
+          @Bounds(pattern = QUANTITY)
           String memoryLimit,
       @Describe(
               value = "CPU it requests, in cores; `none` for nothing, empty: as it is.",
               example = "500m")
           @Preset("")
-          @Bounds(pattern = "(none|[0-9]{1,9}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)?")
+          @Bounds(pattern = QUANTITY)
           String cpuRequest,
       @Describe(
               value = "CPU it may use, in cores; `none` for nothing, empty: as it is.",
               example = "1")
           @Preset("")
-          @Bounds(pattern = "(none|[0-9]{1,9}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?)?")
+          @Bounds(pattern = QUANTITY)
           String cpuLimit,
       @Describe(
               value =
@@ -120,8 +123,7 @@ public final class SetResources {
       @Describe(value = "What it might use before; `none` for no limit.", example = "1")
           @Bounds(max = "32")
           String cpuLimitBefore,
-      @Describe(value = "UID of the workload.", example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
-          @Bounds(max = "64")
+      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
       @Describe(
               value = "Its version before the change; in place it is not changed.",

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Variant;
@@ -46,7 +47,7 @@ public final class Top {
           String of,
       @Describe(value = "Only pods of this namespace; empty for all.", example = "shop")
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
       @Describe(
               value = "Only objects whose labels fit this selector; empty for all.",
@@ -72,7 +73,7 @@ public final class Top {
 
   /** What one of them uses. */
   public record Use(
-      @Describe(value = "Its name.", example = "ip-10-0-1-17.ec2.internal") @Bounds(max = "253")
+      @Describe(value = "Its name.", example = Patterns.NODE_EXAMPLE) @Bounds(max = "253")
           String name,
       @Describe(value = "Its namespace; empty for a node.", example = "shop") @Bounds(max = "63")
           String namespace,

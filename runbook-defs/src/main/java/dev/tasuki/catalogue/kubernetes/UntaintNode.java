@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -31,7 +32,7 @@ public final class UntaintNode {
   private UntaintNode() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = "ip-10-0-1-17.ec2.internal")
+      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
           @Targets
           @Bounds(pattern = Patterns.NAME)
           String node,
@@ -57,9 +58,7 @@ public final class UntaintNode {
               example = "the node is gone")
           @Bounds(max = "512")
           String because,
-      @Describe(
-              value = "UID of the node; empty if it is gone.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "UID of the node; empty if it is gone.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variants;
@@ -50,16 +51,16 @@ public final class WaitFor {
           String apiVersion,
       @Describe(value = "Its namespace; empty for a kind that has none.", example = "shop")
           @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE)
+          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
           String namespace,
-      @Describe(value = "Its name.", example = "ip-10-0-1-17.ec2.internal")
+      @Describe(value = "Its name.", example = Patterns.NODE_EXAMPLE)
           @Bounds(pattern = Patterns.NAME)
           String name,
       @Describe(
               value =
                   "The UID it has to have; empty for whatever has its name. A pod of a StatefulSet"
                       + " comes back under its name: only with its UID is it ever gone.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+              example = Patterns.UID_EXAMPLE)
           @Preset("")
           @Bounds(max = "64")
           String uid,
@@ -94,9 +95,7 @@ public final class WaitFor {
           Duration within) {}
 
   public record Output(
-      @Describe(
-              value = "UID of the object; empty if it is gone.",
-              example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+      @Describe(value = "UID of the object; empty if it is gone.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
       @Describe(value = "Its version then; empty if it is gone.", example = "184467")

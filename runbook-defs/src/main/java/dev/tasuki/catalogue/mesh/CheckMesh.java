@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
@@ -48,17 +49,17 @@ public final class CheckMesh {
               value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
               example = "istioctl")
           @Constant
-          @Bounds(pattern = "[a-z][a-z0-9]*(-[a-z0-9]+)*")
+          @Bounds(pattern = Patterns.LISTED)
           String image,
       @Describe(value = "Namespace of the Job.", example = "ops")
           @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Service account whose token the Job has.", example = "mesh-reader")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
+          @Bounds(pattern = Patterns.NAME)
           String serviceAccount,
       @Describe(value = "The namespace that is checked.", example = "shop")
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          @Bounds(pattern = Patterns.DNS_LABEL)
           String meshed,
       @Describe(value = "How long the Job may run.", example = "5m")
           @Preset("5m")

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import java.util.List;
 
@@ -31,8 +32,7 @@ public final class DnsLookup {
   }
 
   public record Input(
-      @Describe(value = "The name.", example = "shop.example.com")
-          @Bounds(pattern = "[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?")
+      @Describe(value = "The name.", example = "shop.example.com") @Bounds(pattern = Patterns.HOST)
           String name,
       @Describe(value = "Which records.", example = "A") @Preset("A") Type type) {}
 

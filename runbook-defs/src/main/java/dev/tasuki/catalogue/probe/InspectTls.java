@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class InspectTls {
 
   public record Input(
       @Describe(value = "Name or address.", example = "db.example.com")
-          @Bounds(pattern = "[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?")
+          @Bounds(pattern = Patterns.HOST)
           String host,
       @Describe(value = "The port.", example = "443")
           @Preset("443")

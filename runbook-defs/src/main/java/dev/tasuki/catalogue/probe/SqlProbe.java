@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Secret;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class SqlProbe {
           @Bounds(pattern = "postgres|mysql")
           String engine,
       @Describe(value = "Name or address.", example = "db.example.com")
-          @Bounds(pattern = "[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?")
+          @Bounds(pattern = Patterns.HOST)
           String host,
       @Describe(value = "The port.", example = "5432")
           @Preset("5432")

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 
 /** {@code tcp.probe}: whether something listens. That nothing does is an answer. */
 public final class TcpProbe {
@@ -17,7 +18,7 @@ public final class TcpProbe {
 
   public record Input(
       @Describe(value = "Name or address.", example = "db.example.com")
-          @Bounds(pattern = "[A-Za-z0-9]([-A-Za-z0-9.]{0,251}[A-Za-z0-9])?")
+          @Bounds(pattern = Patterns.HOST)
           String host,
       @Describe(value = "The port.", example = "5432") @Bounds(min = "1", max = "65535")
           long port) {}

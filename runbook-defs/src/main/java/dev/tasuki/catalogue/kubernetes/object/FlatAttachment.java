@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes.object;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.TypeName;
 
 /** A VolumeAttachment. */
@@ -10,9 +11,7 @@ import dev.tasuki.catalogue.TypeName;
 public record FlatAttachment(
     @JsonUnwrapped ObjectHead head,
     @Describe(value = "The volume is attached.", example = "true") boolean attached,
-    @Describe(
-            value = "The node it is, or is to be, attached to.",
-            example = "ip-10-0-1-17.ec2.internal")
+    @Describe(value = "The node it is, or is to be, attached to.", example = Patterns.NODE_EXAMPLE)
         @Bounds(max = "253")
         String nodeName,
     @Describe(value = "The PersistentVolume.", example = "pvc-0b7a4f9e") @Bounds(max = "253")

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes.object;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 
@@ -10,7 +11,7 @@ import java.time.Instant;
 @TypeName("kubernetes.Lease")
 public record FlatLease(
     @JsonUnwrapped ObjectHead head,
-    @Describe(value = "Who holds it.", example = "ip-10-0-1-17.ec2.internal") @Bounds(max = "512")
+    @Describe(value = "Who holds it.", example = Patterns.NODE_EXAMPLE) @Bounds(max = "512")
         String holder,
     @Describe(value = "When it was last renewed.", example = "2026-11-22T08:01:30Z")
         Instant renewed,

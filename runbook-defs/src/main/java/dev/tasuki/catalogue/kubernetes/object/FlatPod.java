@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.OneOf;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
@@ -17,9 +18,7 @@ public record FlatPod(
         @Bounds(max = "32")
         @OneOf({"Pending", "Running", "Succeeded", "Failed", "Unknown"})
         String phase,
-    @Describe(
-            value = "The node it is bound to; empty if to none.",
-            example = "ip-10-0-1-17.ec2.internal")
+    @Describe(value = "The node it is bound to; empty if to none.", example = Patterns.NODE_EXAMPLE)
         @Bounds(max = "253")
         String nodeName,
     @Describe(value = "Restarts of all its containers together.", example = "3") long restarts,

@@ -2,6 +2,7 @@ package dev.tasuki.catalogue.kubernetes.object;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -10,14 +11,14 @@ import java.util.TreeMap;
 /** What every object has. */
 public record ObjectHead(
     @Describe(value = "The kind of the object.", example = "Node") @Bounds(max = "63") String kind,
-    @Describe(value = "Its name.", example = "ip-10-0-1-17.ec2.internal") @Bounds(max = "253")
+    @Describe(value = "Its name.", example = Patterns.NODE_EXAMPLE) @Bounds(max = "253")
         String name,
     @Describe(value = "Its namespace; empty for a kind that has none.", example = "shop")
         @Bounds(max = "63")
         String namespace,
     @Describe(
             value = "Its UID; another object of the same name has another one.",
-            example = "0b7a4f9e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
+            example = Patterns.UID_EXAMPLE)
         @Bounds(max = "64")
         String uid,
     @Describe(
