@@ -54,7 +54,8 @@ public final class Interpreter {
    * <p>2: the premise of a runbook is read, and a run hears that its alert is over.
    *
    * <p>3: a read that the run can go on without is given up within seconds; a chosen runbook that
-   * was not checked with the run is proposed, and no longer holds it.
+   * was not checked with the run is proposed, and no longer holds it; a history of 20 MiB is full,
+   * however few its events.
    */
   public static final int SEMANTICS = 3;
 

@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.json.Json;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Workflow;
@@ -15,6 +16,9 @@ final class Succession {
    * force at 51,200.
    */
   private static final long FULL = 20_000;
+
+  /** The same for a history of few and large events; Temporal ends a run by force at 50 MiB. */
+  private static final long FULL_BYTES = 20L << 20;
 
   /** Characters of a state record that travel without a payload store, which not everybody has. */
   private static final int LIGHT = 1_000_000;
@@ -36,22 +40,28 @@ final class Succession {
       return !cancelled;
     }
     WorkflowInfo info = Workflow.getInfo();
-    long events = info.getHistoryLength();
+    return info.isContinueAsNewSuggested()
+        && due(
+            info.getHistoryLength(),
+            info.getHistorySize(),
+            interpreter.memory(),
+            interpreter.awaitsChildren());
+  }
+
+  /** Whether it goes on now, once Temporal has suggested it. */
+  boolean due(long events, long historyBytes, RunMemory memory, boolean awaitsChildren) {
+    if (historyBytes >= FULL_BYTES && memory.semantics >= 3) {
+      return true;
+    }
     boolean full = events >= FULL;
-    if (!info.isContinueAsNewSuggested()
-        || events < ripe
-        || (interpreter.awaitsChildren() && !full)) {
+    if (events < ripe || (awaitsChildren && !full)) {
       return false;
     }
-    if (!full && weight(interpreter) > LIGHT) {
+    if (!full && Json.write(memory).length() > LIGHT) {
       ripe = events + PATIENCE;
       return false;
     }
     return true;
-  }
-
-  private static int weight(Interpreter interpreter) {
-    return Json.write(interpreter.memory()).length();
   }
 
   /** Ends this execution; nothing after it runs. */
