@@ -2,7 +2,6 @@ package dev.tasuki.cli;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.catalogue.Choice;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
@@ -53,30 +52,42 @@ final class ManualCommands {
 
   /** Empty where no command line does it. */
   List<String> of(Step.Action step) {
-    ActionContract<?, ?> contract = contract(step.action());
-    SortedMap<String, Object> input = input(contract, step.with());
+    return lines(contract(step.action()), step.with());
+  }
+
+  private List<String> lines(ActionContract<?, ?> contract, SortedMap<String, Object> with) {
+    SortedMap<String, Object> input = input(contract, with);
     List<String> manual =
-        switch (contract.choose(step.with())) {
-          case ContractFacts facts -> facts.manual();
-          case Choice.Missing _, Choice.Unknown _ -> contract.manual();
-        };
-    String options = awsOptions(step);
+        contract.choose(with) instanceof ContractFacts facts ? facts.manual() : contract.manual();
     return manual.stream()
         .map(line -> EMPTY.matcher(command(line, input)).replaceAll(""))
-        .map(line -> line.replace(AWS_PARAMS, options))
+        .map(line -> line.contains(AWS_PARAMS) ? line.replace(AWS_PARAMS, awsOptions(with)) : line)
         .toList();
   }
 
-  private String awsOptions(Step.Action step) {
+  private String awsOptions(SortedMap<String, Object> with) {
+    String service = String.valueOf(with.get("service"));
     StringBuilder options = new StringBuilder();
-    awsParams(step).forEach((name, value) -> options.append(option(AwsNames.option(name), value)));
+    if (known(with.getOrDefault("params", Map.of())) instanceof Map<?, ?> params) {
+      params.forEach(
+          (name, value) ->
+              options.append(option(AwsNames.option(service, name), withApiNames(service, value))));
+    }
     return options.toString();
   }
 
-  private Map<?, ?> awsParams(Step.Action step) {
-    return known(step.with().getOrDefault("params", Map.of())) instanceof Map<?, ?> params
-        ? params
-        : Map.of();
+  private static Object withApiNames(String service, Object tree) {
+    return switch (tree) {
+      case Map<?, ?> map -> {
+        SortedMap<String, Object> named = new TreeMap<>();
+        map.forEach(
+            (name, value) ->
+                named.put(AwsNames.field(service, name.toString()), withApiNames(service, value)));
+        yield named;
+      }
+      case List<?> list -> list.stream().map(one -> withApiNames(service, one)).toList();
+      default -> tree;
+    };
   }
 
   private static String option(String name, Object value) {
@@ -102,17 +113,6 @@ final class ManualCommands {
     return nested(known) ? Json.write(known) : String.valueOf(known);
   }
 
-  /** Whether its lines have JSON whose names have to be those of the API. */
-  boolean jsonOfAws(Step.Action step) {
-    return contract(step.action()).manual().stream().anyMatch(line -> line.contains(AWS_PARAMS))
-        && awsParams(step).values().stream()
-            .anyMatch(
-                value ->
-                    value instanceof Map
-                        || (value instanceof List<?> list
-                            && list.stream().anyMatch(ManualCommands::nested)));
-  }
-
   private Object known(Object tree) {
     return switch (tree) {
       case Map<?, ?> map -> {
@@ -126,15 +126,15 @@ final class ManualCommands {
   }
 
   /** What takes it back by the catalogue. */
-  List<String> inverse(Step.Action step, Inverse.ByAction inverse) {
-    SortedMap<String, Object> input = input(contract(step.action()), step.with());
-    SortedMap<String, Object> taken = new TreeMap<>();
-    inverse
-        .with()
-        .forEach(
-            (name, from) ->
-                Optional.ofNullable(input.get(from)).ifPresent(value -> taken.put(name, value)));
-    return contract(inverse.action()).manual().stream().map(line -> command(line, taken)).toList();
+  List<String> inverse(Step.Action step) {
+    ActionContract<?, ?> contract = contract(step.action());
+    Inverse inverse =
+        contract.choose(step.with()) instanceof ContractFacts facts
+            ? facts.inverse()
+            : contract.inverse();
+    return inverse instanceof Inverse.ByAction by
+        ? lines(contract(by.action()), by.inputs(step.with()))
+        : List.of();
   }
 
   /** The bindings of the inside of a block. */

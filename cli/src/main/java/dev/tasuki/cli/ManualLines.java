@@ -1,7 +1,6 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Gate;
@@ -281,9 +280,7 @@ final class ManualLines {
               Sentences.in(commands.contract(step.action()).summary(), texts.language())));
     }
     typed.forEach(line -> lines.append(before).append(line).append('\n'));
-    if (commands.jsonOfAws(step)) {
-      comment(texts.text("manual.params"));
-    }
+
     step.evidence().ifPresent(title -> comment(texts.text("manual.evidence", shown(title))));
     step.keep().forEach((name, value) -> comment(texts.text("manual.set", name, value.text())));
     step.until()
@@ -318,8 +315,8 @@ final class ManualLines {
           before = "";
         }
       }
-    } else if (commands.contract(step.action()).inverse() instanceof Inverse.ByAction inverse) {
-      commands.inverse(step, inverse).forEach(line -> comment(texts.text("manual.undo", line)));
+    } else {
+      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", line)));
     }
   }
 

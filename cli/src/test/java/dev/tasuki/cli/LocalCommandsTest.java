@@ -101,7 +101,7 @@ class LocalCommandsTest {
       Path.of("..", "runbook-defs", "src", "test", "resources", "runbooks", "six");
 
   /** Somebody in each group that they ask. */
-  private static final String PEOPLE =
+  static final String PEOPLE =
       """
       people:
         members: { aiko: {}, ben: {}, chie: {} }
@@ -176,7 +176,7 @@ class LocalCommandsTest {
             config.toString());
     assertThat(run.out)
         .as(run.err)
-        .contains("\naws eks update-cluster-version --name TARGET --version 1.34\n")
+        .contains("\naws eks update-cluster-version --name TARGET --kubernetes-version 1.34\n")
         .contains("\naws eks list-insights --cluster-name TARGET --filter '{\"categories\":");
   }
 
