@@ -377,4 +377,13 @@ class DrainNodeHandTest {
 
     assertRefused(RunbookError.APPROVAL_STALE, () -> drain(plain()));
   }
+
+  @Test
+  void aPodOfADaemonSetOfAnotherGroupIsLeftAndNotTakenForAnOrphan() {
+    ObjectNode pod = cluster.pod("agent");
+    FakeCluster.owner(pod, "DaemonSet", "orphaner");
+    ((ObjectNode) pod.at("/metadata/ownerReferences/0")).put("apiVersion", "apps.kruise.io/v1");
+
+    assertThat(drain(plain()).skipped()).extracting(Skipped::pod).containsExactly("agent");
+  }
 }
