@@ -6,6 +6,7 @@ import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import dev.tasuki.run.Stopped;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +163,7 @@ final class RunMessage {
 
   private List<String> steps(RunView view) {
     List<String> lines = new ArrayList<>();
-    for (RunView.StepView step : view.steps().stream().filter(step -> !step.quiet()).toList()) {
+    for (StepView step : view.steps().stream().filter(step -> !step.quiet()).toList()) {
       String detail = step.detail().isEmpty() ? "" : " — " + said(step.detail(), 120);
       lines.add(
           INDENT.repeat(Math.min(step.depth(), 6))

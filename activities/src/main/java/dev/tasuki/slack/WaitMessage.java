@@ -4,6 +4,7 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepView;
 import dev.tasuki.run.Stopped;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +128,7 @@ final class WaitMessage {
   private static String title(RunView view, RunView.Held held) {
     return view.steps().stream()
         .filter(step -> step.path().equals(held.path()) && !step.title().isEmpty())
-        .map(RunView.StepView::title)
+        .map(StepView::title)
         .findFirst()
         .orElse(held.path());
   }

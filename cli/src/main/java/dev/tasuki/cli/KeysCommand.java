@@ -8,9 +8,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code tasuki keys}. */
 @Command(
@@ -18,14 +16,7 @@ import picocli.CommandLine.Spec;
     description = "Makes the keys that starters and reviewers sign with and others check by.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = KeysCommand.New.class)
-final class KeysCommand extends TerminalCommand {
-  @Spec CommandSpec spec = CommandSpec.create();
-
-  @Override
-  ExitCode execute() {
-    spec.commandLine().usage(terminal().out());
-    return ExitCode.WRONG_USAGE;
-  }
+final class KeysCommand extends CommandGroup {
 
   /** {@code tasuki keys new}. */
   @Command(

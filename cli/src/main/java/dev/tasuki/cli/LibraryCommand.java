@@ -66,17 +66,21 @@ abstract class LibraryCommand extends TerminalCommand {
 
   /** The tasuki.yml that is meant; empty where there is none. */
   final Optional<TasukiConfiguration> configuration() {
+    return configuration(Optional.ofNullable(config), terminal());
+  }
+
+  /** The file that is named, else that of the environment, else the one here. */
+  static Optional<TasukiConfiguration> configuration(Optional<Path> named, Terminal terminal) {
     Optional<Path> file =
-        Optional.ofNullable(config)
-            .or(() -> terminal().variable("TASUKI_CONFIG").map(Path::of))
+        named
+            .or(() -> terminal.variable("TASUKI_CONFIG").map(Path::of))
             .or(() -> Optional.of(HERE).filter(Files::exists));
     if (file.isEmpty()) {
       return Optional.empty();
     }
-    Loaded loaded = ConfigurationReader.read(file.get(), terminal().environment());
+    Loaded loaded = ConfigurationReader.read(file.get(), terminal.environment());
     if (loaded.configuration().isEmpty()) {
-      throw new CliException(
-          ExitCode.NO, "\n" + loaded.text(terminal().language()).stripTrailing());
+      throw new CliException(ExitCode.NO, "\n" + loaded.text(terminal.language()).stripTrailing());
     }
     return loaded.configuration();
   }

@@ -1,22 +1,17 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.json.Json;
 import dev.tasuki.slackapp.SlackApp;
 import dev.tasuki.yaml.YamlWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code tasuki slack}. */
 @Command(
@@ -24,14 +19,7 @@ import picocli.CommandLine.Spec;
     description = "Sets up the Slack app by which people approve changes.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = SlackCommand.Manifest.class)
-final class SlackCommand extends TerminalCommand {
-  @Spec CommandSpec spec = CommandSpec.create();
-
-  @Override
-  ExitCode execute() {
-    spec.commandLine().usage(terminal().out());
-    return ExitCode.WRONG_USAGE;
-  }
+final class SlackCommand extends CommandGroup {
 
   /** {@code tasuki slack manifest}. */
   @Command(
@@ -40,7 +28,6 @@ final class SlackCommand extends TerminalCommand {
           "Prints the manifest from which Slack makes the app: its command, its addresses, and no"
               + " more scopes than Tasuki uses.")
   static final class Manifest extends TerminalCommand {
-    private static final Path HERE = Path.of("tasuki.yml");
     private static final String DOCUMENT = "---\n";
 
     @Option(
@@ -65,7 +52,8 @@ final class SlackCommand extends TerminalCommand {
 
     @Override
     ExitCode execute() {
-      Optional<TasukiConfiguration> configuration = configuration();
+      Optional<TasukiConfiguration> configuration =
+          LibraryCommand.configuration(config, terminal());
       String starter =
           url.or(() -> configuration.map(found -> found.links().starter()))
               .orElseThrow(() -> new CliException(ExitCode.WRONG_USAGE, text("slack.url.missing")));
@@ -79,22 +67,6 @@ final class SlackCommand extends TerminalCommand {
                   : YamlWriter.write(manifest).substring(DOCUMENT.length()));
       terminal().complain(text("slack.next"));
       return ExitCode.DONE;
-    }
-
-    private Optional<TasukiConfiguration> configuration() {
-      Optional<Path> file =
-          config
-              .or(() -> terminal().variable("TASUKI_CONFIG").map(Path::of))
-              .or(() -> Optional.of(HERE).filter(Files::exists));
-      if (file.isEmpty()) {
-        return Optional.empty();
-      }
-      Loaded loaded = ConfigurationReader.read(file.get(), terminal().environment());
-      if (loaded.configuration().isEmpty()) {
-        throw new CliException(
-            ExitCode.NO, "\n" + loaded.text(terminal().language()).stripTrailing());
-      }
-      return loaded.configuration();
     }
 
     /**

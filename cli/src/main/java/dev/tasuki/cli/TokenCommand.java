@@ -15,10 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code tasuki token}. */
 @Command(
@@ -26,14 +24,7 @@ import picocli.CommandLine.Spec;
     description = "Makes the tokens by which people and systems show who they are.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = TokenCommand.New.class)
-final class TokenCommand extends TerminalCommand {
-  @Spec CommandSpec spec = CommandSpec.create();
-
-  @Override
-  ExitCode execute() {
-    spec.commandLine().usage(terminal().out());
-    return ExitCode.WRONG_USAGE;
-  }
+final class TokenCommand extends CommandGroup {
 
   /** {@code tasuki token new}. */
   @Command(

@@ -58,7 +58,12 @@ final class ShownRun {
         List.of(),
         List.of(),
         START,
-        START.plusSeconds(3600));
+        START.plusSeconds(3600),
+        0,
+        false,
+        "",
+        List.of(),
+        List.of());
   }
 
   private static Change change() {
@@ -113,7 +118,8 @@ final class ShownRun {
             List.of(),
             List.of(),
             new TreeMap<>(),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
     return new RunPage(view, LINKS, List.of("replace"));
   }
 }

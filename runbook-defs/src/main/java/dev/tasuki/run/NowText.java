@@ -4,7 +4,6 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunView.Held;
 import dev.tasuki.run.RunView.Question;
-import dev.tasuki.run.RunView.StepView;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

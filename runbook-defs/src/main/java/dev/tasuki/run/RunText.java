@@ -6,7 +6,6 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunView.Change;
 import dev.tasuki.run.RunView.Held;
 import dev.tasuki.run.RunView.Question;
-import dev.tasuki.run.RunView.StepView;
 import dev.tasuki.run.TextColumns.Cell;
 import java.time.Duration;
 import java.time.Instant;

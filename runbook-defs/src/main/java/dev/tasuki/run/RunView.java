@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Everything that a person is shown of a run, in the order of importance.
@@ -60,66 +59,6 @@ public record RunView(
     SortedMap<String, Object> outputs,
     Optional<String> bundle,
     List<Answered> answers) {
-  /** One in which nobody has answered anything yet. */
-  public RunView(
-      String id,
-      String firstRunId,
-      String runbook,
-      String title,
-      String definitionDigest,
-      Target target,
-      Person requester,
-      Mode mode,
-      String reason,
-      SortedMap<String, Object> parameters,
-      Optional<AlertOrigin> alert,
-      Instant started,
-      Optional<Instant> ended,
-      RunState state,
-      String wrong,
-      List<Change> changes,
-      String now,
-      List<Question> questions,
-      List<Held> held,
-      List<StepView> steps,
-      List<String> notes,
-      List<Form> forms,
-      List<Lock> locks,
-      List<Evidence> evidence,
-      List<Proposal> proposals,
-      SortedMap<String, Object> outputs,
-      Optional<String> bundle) {
-    this(
-        id,
-        firstRunId,
-        runbook,
-        title,
-        definitionDigest,
-        target,
-        requester,
-        mode,
-        reason,
-        parameters,
-        alert,
-        started,
-        ended,
-        state,
-        wrong,
-        changes,
-        now,
-        questions,
-        held,
-        steps,
-        notes,
-        forms,
-        locks,
-        evidence,
-        proposals,
-        outputs,
-        bundle,
-        List.of());
-  }
-
   public RunView {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     changes = List.copyOf(changes);
@@ -137,72 +76,20 @@ public record RunView(
 
   /** The same run with what is known of its running steps beyond what it remembers itself. */
   public RunView withProgress(String nowInstead, List<StepView> stepsInstead) {
-    return new RunView(
-        id,
-        firstRunId,
-        runbook,
-        title,
-        definitionDigest,
-        target,
-        requester,
-        mode,
-        reason,
-        parameters,
-        alert,
-        started,
-        ended,
-        state,
-        wrong,
-        changes,
-        nowInstead,
-        questions,
-        held,
-        stepsInstead,
-        notes,
-        forms,
-        locks,
-        evidence,
-        proposals,
-        outputs,
-        bundle,
-        answers);
+    return with(nowInstead, stepsInstead, locks, answers);
   }
 
   /** The same run, with what its locks say of it now. */
   public RunView withLocks(List<Lock> locksInstead) {
-    return new RunView(
-        id,
-        firstRunId,
-        runbook,
-        title,
-        definitionDigest,
-        target,
-        requester,
-        mode,
-        reason,
-        parameters,
-        alert,
-        started,
-        ended,
-        state,
-        wrong,
-        changes,
-        now,
-        questions,
-        held,
-        steps,
-        notes,
-        forms,
-        locksInstead,
-        evidence,
-        proposals,
-        outputs,
-        bundle,
-        answers);
+    return with(now, steps, locksInstead, answers);
   }
 
   /** The same run with other answers. */
   public RunView withAnswers(List<Answered> answersInstead) {
+    return with(now, steps, locks, answersInstead);
+  }
+
+  private RunView with(String now, List<StepView> steps, List<Lock> locks, List<Answered> answers) {
     return new RunView(
         id,
         firstRunId,
@@ -231,7 +118,7 @@ public record RunView(
         proposals,
         outputs,
         bundle,
-        answersInstead);
+        answers);
   }
 
   /**
@@ -283,43 +170,6 @@ public record RunView(
   }
 
   /**
-   * One line of the step tree.
-   *
-   * @param depth 0 for a step of the body
-   * @param kind the language's key, such as {@code action}
-   * @param action of an action step; otherwise empty
-   * @param detail what a person should know of its state in one line: result, progress, reason of
-   *     failure
-   */
-  public record StepView(
-      String path,
-      int depth,
-      String kind,
-      String title,
-      String action,
-      StepState state,
-      String detail,
-      int attempts,
-      Optional<Instant> started,
-      Optional<Instant> ended) {
-    /** How the end of a path looks where the runbook gives a step no name. */
-    private static final Pattern UNNAMED =
-        Pattern.compile(
-            "(?:^|/)(?:assert|choose|finish|foreach|parallel|run|set|steps|wait)-[0-9]+$");
-
-    /** Whether nobody has named it, and nothing is wrong with it: people need not see it. */
-    public boolean quiet() {
-      boolean untitled = title.isEmpty() || title.equals(path);
-      return untitled && action.isEmpty() && UNNAMED.matcher(path).find() && !state.bad();
-    }
-
-    /** The same step with another line of detail. */
-    public StepView withDetail(String text) {
-      return new StepView(path, depth, kind, title, action, state, text, attempts, started, ended);
-    }
-  }
-
-  /**
    * An open gate.
    *
    * @param expires when silence leads to a hold
@@ -350,73 +200,6 @@ public record RunView(
       String confirm,
       List<Aside> asides,
       List<Excluded> excluded) {
-    /** One that was just asked, and for which a click is enough. */
-    public Question(
-        String gate,
-        int revision,
-        String digest,
-        String ask,
-        String risk,
-        List<PlannedStep> steps,
-        List<List<String>> approvals,
-        List<String> approved,
-        List<String> differences,
-        Instant asked,
-        Instant expires) {
-      this(
-          gate,
-          revision,
-          digest,
-          ask,
-          risk,
-          steps,
-          approvals,
-          approved,
-          differences,
-          asked,
-          expires,
-          0,
-          false,
-          "",
-          List.of());
-    }
-
-    /** One of which nobody is said to be excluded. */
-    public Question(
-        String gate,
-        int revision,
-        String digest,
-        String ask,
-        String risk,
-        List<PlannedStep> steps,
-        List<List<String>> approvals,
-        List<String> approved,
-        List<String> differences,
-        Instant asked,
-        Instant expires,
-        int reminders,
-        boolean escalated,
-        String confirm,
-        List<Aside> asides) {
-      this(
-          gate,
-          revision,
-          digest,
-          ask,
-          risk,
-          steps,
-          approvals,
-          approved,
-          differences,
-          asked,
-          expires,
-          reminders,
-          escalated,
-          confirm,
-          asides,
-          List.of());
-    }
-
     public Question {
       steps = List.copyOf(steps);
       approvals = approvals.stream().map(List::copyOf).toList();

@@ -232,7 +232,7 @@ final class ReplyParser {
       Problem problem =
           Problem.error(
               RunbookError.TEST_ANSWER_UNFIT,
-              FlawPlaces.of(node, flaw.path()),
+              FlawLocator.of(node, flaw.path()),
               "the answer of %s: %s".formatted(key, flaw.message()));
       context.problems.add(flaw.hint().map(problem::withHint).orElse(problem));
     }

@@ -2,7 +2,6 @@ package dev.tasuki.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunView.StepView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -175,7 +175,12 @@ public final class RecordingRun implements DynamicWorkflow {
               List.of(),
               List.of(),
               Instant.EPOCH,
-              Instant.EPOCH.plus(Duration.ofHours(1)));
+              Instant.EPOCH.plus(Duration.ofHours(1)),
+              0,
+              false,
+              "",
+              List.of(),
+              List.of());
       return new RunView(
           start.workflowId(),
           Workflow.getInfo().getFirstExecutionRunId(),
@@ -203,7 +208,8 @@ public final class RecordingRun implements DynamicWorkflow {
           List.of(),
           List.of(),
           new TreeMap<>(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
   }
 }

@@ -2,8 +2,8 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.StepView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

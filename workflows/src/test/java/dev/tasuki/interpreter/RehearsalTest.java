@@ -15,8 +15,8 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ final class RehearsalTest {
   private static String detail(World world, String path) {
     return world.view().steps().stream()
         .filter(step -> step.path().equals(path))
-        .map(RunView.StepView::detail)
+        .map(StepView::detail)
         .findFirst()
         .orElseThrow();
   }

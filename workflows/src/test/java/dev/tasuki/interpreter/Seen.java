@@ -11,6 +11,7 @@ import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,7 +84,7 @@ abstract class Seen<W> extends ScriptedCalls<W> {
   W state(String step, StepState state) {
     assertThat(view().steps())
         .filteredOn(s -> s.path().equals(step))
-        .extracting(RunView.StepView::state)
+        .extracting(StepView::state)
         .containsExactly(state);
     return self();
   }

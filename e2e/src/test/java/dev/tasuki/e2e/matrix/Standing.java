@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
 import java.time.Duration;
@@ -170,7 +171,7 @@ record Standing(
       for (Kind each : Kind.values()) {
         assertThat(end.steps())
             .filteredOn(step -> step.path().equals(each.word()))
-            .extracting(RunView.StepView::state)
+            .extracting(StepView::state)
             .as("%s, hit at %s: %s", run, at, each)
             .containsExactly(StepState.DONE);
       }

@@ -4,7 +4,7 @@ import dev.tasuki.api.RunPage;
 import dev.tasuki.run.RunText;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.RunView.Question;
-import dev.tasuki.run.RunView.StepView;
+import dev.tasuki.run.StepView;
 import dev.tasuki.run.TerminalText;
 import java.time.Instant;
 import java.util.Map;

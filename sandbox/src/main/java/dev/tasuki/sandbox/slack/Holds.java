@@ -1,10 +1,8 @@
 package dev.tasuki.sandbox.slack;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Requests that are held back until told, so that a kill hits the moment it means. */
@@ -22,11 +20,6 @@ public final class Holds {
     private Hold(String method, Moment moment) {
       this.method = method;
       this.moment = moment;
-    }
-
-    /** Whether the request came within the time. */
-    public boolean awaitArrival(Duration most) throws InterruptedException {
-      return arrived.await(most.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Lets it go on. */

@@ -3,7 +3,7 @@ package dev.tasuki.sandbox.trial;
 import dev.tasuki.definition.Step;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.StepView;
+import dev.tasuki.run.StepView;
 import dev.tasuki.trial.StepPath;
 import dev.tasuki.trial.StepPaths;
 import java.util.ArrayList;

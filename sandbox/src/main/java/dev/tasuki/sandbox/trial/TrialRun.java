@@ -69,17 +69,14 @@ final class TrialRun {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Runnable stop = () -> stop(client.newUntypedWorkflowStub(id));
       PlayedHands hands = new PlayedHands(runbook, trial, runs, ledger, stop);
+      SpokenTo spokenTo = new SpokenTo(client, Playground.KEYS.signer(), threads);
       PlayedPeople played =
           new PlayedPeople(
               trial.people(),
-              groups(),
-              client,
-              Playground.KEYS.signer(),
+              new PlayedAnswers(groups(), spokenTo, hands, ledger, stop),
               new TrialClock(server.getWorkflowServiceStubs().getRawChannel()),
-              hands,
               runs,
               ledger,
-              threads,
               stop,
               id);
       people = played;

@@ -42,7 +42,7 @@ class ClicksTest {
     approve(SlackFixture.ALICE);
     assertThat(fixture.told(SlackFixture.ALICE, 2))
         .contains("Approved by alice.", "already been counted");
-    assertThat(fixture.desk.counted)
+    assertThat(fixture.service.counted)
         .singleElement()
         .satisfies(
             decision -> {
@@ -57,7 +57,7 @@ class ClicksTest {
   void whoIsNoApproverIsToldWhyAndChangesNothing() throws Exception {
     approve(SlackFixture.BOB);
     assertThat(fixture.told(SlackFixture.BOB, 1)).contains("Refused", "@sre-oncall", "TSK312");
-    assertThat(fixture.desk.counted).isEmpty();
+    assertThat(fixture.service.counted).isEmpty();
     assertThat(fixture.slack.ephemeral(SlackFixture.ALICE)).isEmpty();
   }
 
@@ -65,7 +65,7 @@ class ClicksTest {
   void whoIsUnknownIsToldHowToBecomeKnown() throws Exception {
     approve(SlackFixture.STRANGER);
     assertThat(fixture.told(SlackFixture.STRANGER, 1)).contains("tasuki.yml", "TSK310");
-    assertThat(fixture.desk.counted).isEmpty();
+    assertThat(fixture.service.counted).isEmpty();
   }
 
   @Test
@@ -73,7 +73,7 @@ class ClicksTest {
     fixture.slack.clickFrom(
         "T0OTHER", SlackFixture.ALICE, fixture.question().ts(), QuestionReference.APPROVE);
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("T0OTHER");
-    assertThat(fixture.desk.counted).isEmpty();
+    assertThat(fixture.service.counted).isEmpty();
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ class ClicksTest {
             SlackFixture.ALICE, fixture.question().ts(), QuestionReference.APPROVE, signing);
     assertThat(answer.status()).isEqualTo(401);
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("nothing was changed");
-    assertThat(fixture.desk.counted).isEmpty();
+    assertThat(fixture.service.counted).isEmpty();
   }
 
   @Test
@@ -94,7 +94,7 @@ class ClicksTest {
         fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "not tonight");
     assertThat(answer.status()).isEqualTo(200);
     fixture.told(SlackFixture.ALICE, 1);
-    assertThat(fixture.desk.counted)
+    assertThat(fixture.service.counted)
         .singleElement()
         .satisfies(
             decision -> {
@@ -110,7 +110,7 @@ class ClicksTest {
     var answer = fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "  ");
     assertThat(answer.body()).contains("errors", "a denial needs a reason");
     assertThat(fixture.slack.modal(SlackFixture.ALICE)).isPresent();
-    assertThat(fixture.desk.counted).isEmpty();
+    assertThat(fixture.service.counted).isEmpty();
   }
 
   @Test
@@ -122,7 +122,7 @@ class ClicksTest {
   void aCommandStartsADryRunAndTellsItsIdToWhoTypedIt() throws Exception {
     fixture.slack.command(SlackFixture.ALICE, "start node-replace node=n1");
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("Started", Views.RUN);
-    assertThat(fixture.desk.starts)
+    assertThat(fixture.service.starts)
         .singleElement()
         .satisfies(start -> assertThat(start.parameters()).containsEntry("node", "n1"));
     assertThat(fixture.slack.ephemeral(SlackFixture.BOB)).isEmpty();
@@ -135,7 +135,7 @@ class ClicksTest {
     assertThat(plan)
         .contains("Nothing was started yet", "production", "prod-a", "Evict the pods")
         .contains("does not ask first");
-    assertThat(fixture.desk.starts).isEmpty();
+    assertThat(fixture.service.starts).isEmpty();
 
     Matcher again = Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`").matcher(plan);
     assertThat(again.find()).isTrue();
@@ -144,11 +144,11 @@ class ClicksTest {
     assertThat(fixture.told(SlackFixture.ALICE, 2)).contains("not the right one");
     fixture.slack.command(SlackFixture.ALICE, command.replace("n1", "n2") + "prod-a");
     assertThat(fixture.told(SlackFixture.ALICE, 3)).contains("another plan");
-    assertThat(fixture.desk.starts).isEmpty();
+    assertThat(fixture.service.starts).isEmpty();
 
     fixture.slack.command(SlackFixture.ALICE, command + "prod-a");
     assertThat(fixture.told(SlackFixture.ALICE, 4)).contains("Started", Views.RUN);
-    assertThat(fixture.desk.starts)
+    assertThat(fixture.service.starts)
         .singleElement()
         .satisfies(start -> assertThat(start.definition()).contains(Views.DIGEST));
   }
@@ -161,7 +161,7 @@ class ClicksTest {
 
   @Test
   void statusNamesTheLockThatARunWaitsForWhoHasItAndItsPlace() throws Exception {
-    fixture.slack.command(SlackFixture.ALICE, "status " + RecordingDesk.QUEUED);
+    fixture.slack.command(SlackFixture.ALICE, "status " + RecordingRunService.QUEUED);
     assertThat(fixture.told(SlackFixture.ALICE, 1))
         .contains("the lock prod-a/nodes: number 2 in the queue, `other-run` has it");
   }

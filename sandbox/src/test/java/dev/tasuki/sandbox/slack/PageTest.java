@@ -54,7 +54,7 @@ class PageTest {
               .POST(BodyPublishers.ofString(click)),
           "/page/click");
       fixture.told(SlackFixture.ALICE, 1);
-      assertThat(fixture.desk.counted).hasSize(1);
+      assertThat(fixture.service.counted).hasSize(1);
     }
   }
 }

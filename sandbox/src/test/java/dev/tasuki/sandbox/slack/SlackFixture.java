@@ -50,7 +50,7 @@ final class SlackFixture implements AutoCloseable {
 
   final SlackStandIn slack;
   final List<PageRequest> paged = new CopyOnWriteArrayList<>();
-  final RecordingDesk desk = new RecordingDesk();
+  final RecordingRunService service = new RecordingRunService();
   final SlackApi api;
   final Announcer announcer;
   private final SlackDoor door;
@@ -91,7 +91,7 @@ final class SlackFixture implements AutoCloseable {
                 user -> Optional.ofNullable(people.get(user)),
                 Locale.ENGLISH),
             new SlackSignature(() -> List.of(SECRET), clock),
-            desk);
+            service);
     starter = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     starter.setExecutor(threads);
     starter.createContext(

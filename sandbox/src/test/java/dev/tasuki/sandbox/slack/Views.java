@@ -8,6 +8,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +37,7 @@ final class Views {
         steps.entrySet().stream()
             .map(
                 step ->
-                    new RunView.StepView(
+                    new StepView(
                         step.getKey(),
                         0,
                         "assert",
@@ -90,7 +91,12 @@ final class Views {
         List.of(),
         List.of(),
         asked,
-        asked.plusSeconds(3600));
+        asked.plusSeconds(3600),
+        0,
+        false,
+        "",
+        List.of(),
+        List.of());
   }
 
   /** One that stands still at a step, for which nobody has a button. */
@@ -160,7 +166,8 @@ final class Views {
         view.evidence(),
         view.proposals(),
         view.outputs(),
-        view.bundle());
+        view.bundle(),
+        List.of());
   }
 
   /** Two steps: a mild one, then one that terminates an instance. */
@@ -213,7 +220,7 @@ final class Views {
         questions,
         List.of(),
         List.of(
-            new RunView.StepView(
+            new StepView(
                 "replace",
                 0,
                 "steps",
@@ -230,6 +237,7 @@ final class Views {
         List.of(),
         List.of(),
         new TreeMap<>(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 }

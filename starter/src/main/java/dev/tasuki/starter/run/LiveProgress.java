@@ -3,6 +3,7 @@ package dev.tasuki.starter.run;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.workflow.v1.PendingActivityInfo;
@@ -23,12 +24,12 @@ final class LiveProgress {
 
   /** The view, with that line on the step that runs; as it was if no attempt has said anything. */
   static RunView in(RunView view, List<PendingActivityInfo> pending) {
-    List<RunView.StepView> steps = new ArrayList<>(view.steps());
+    List<StepView> steps = new ArrayList<>(view.steps());
     String now = view.now();
     for (PendingActivityInfo activity : pending) {
       Optional<String> line = line(activity);
       for (int i = 0; line.isPresent() && i < steps.size(); i++) {
-        RunView.StepView step = steps.get(i);
+        StepView step = steps.get(i);
         if (step.state() == StepState.RUNNING
             && step.action().equals(activity.getActivityType().getName())) {
           steps.set(i, step.withDetail(line.get()));

@@ -24,12 +24,12 @@ final class Commands {
   private static final int LONGEST = 300;
   private static final int LONGEST_COMMAND = 3_000;
 
-  private final RunDesk desk;
+  private final RunService service;
   private final Messages messages;
   private final Locale language;
 
-  Commands(RunDesk desk, Locale language) {
-    this.desk = desk;
+  Commands(RunService service, Locale language) {
+    this.service = service;
     this.messages = Shown.messages(language);
     this.language = language;
   }
@@ -50,12 +50,12 @@ final class Commands {
   private String start(Person person, Order.Start order) {
     StartRequest request = order.request();
     if (request.mode().filter(Mode.EXECUTE.word()::equals).isEmpty()) {
-      return started(desk.start(person, request));
+      return started(service.start(person, request));
     }
-    PlanAnswer plan = desk.plan(person, request);
+    PlanAnswer plan = service.plan(person, request);
     if (order.confirmation().filter(given -> given.counts(plan)).isPresent()) {
       return started(
-          desk.start(
+          service.start(
               person,
               request.confirmed(
                   Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
@@ -92,7 +92,8 @@ final class Commands {
   }
 
   private String status(Person person, Optional<String> run) {
-    return run.map(id -> page(desk.page(person, id))).orElseGet(() -> list(desk.open(person)));
+    return run.map(id -> page(service.page(person, id)))
+        .orElseGet(() -> list(service.open(person)));
   }
 
   private String list(List<RunSummary> runs) {

@@ -23,16 +23,16 @@ final class Decider implements AutoCloseable {
   private static final int MOST_AT_ONCE = 64;
 
   private final SlackPeople people;
-  private final RunDesk desk;
+  private final RunService service;
   private final Replies replies;
   private final Messages messages;
   private final Locale language;
   private final Semaphore places = new Semaphore(MOST_AT_ONCE);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  Decider(SlackPeople people, RunDesk desk, Replies replies, Locale language) {
+  Decider(SlackPeople people, RunService service, Replies replies, Locale language) {
     this.people = people;
-    this.desk = desk;
+    this.service = service;
     this.replies = replies;
     this.messages = Shown.messages(language);
     this.language = language;
@@ -68,7 +68,7 @@ final class Decider implements AutoCloseable {
   private String decided(Click click, Verdict verdict, String reason, String typed) {
     Person person = people.of(click.origin());
     String run = click.question().workflowId();
-    Answer answer = desk.decide(person, run, click.decision(verdict, reason, typed));
+    Answer answer = service.decide(person, run, click.decision(verdict, reason, typed));
     String said = Shown.data(Sentences.in(answer.message(), language), 1000);
     return messages.text(answer.counted() ? "counted." + verdict.name() : "counted-before", said);
   }

@@ -35,7 +35,7 @@ final class SlackBeans {
                         configuration.language(),
                         secrets,
                         identities,
-                        new StarterDesk(runs, decisions),
+                        new StarterRunService(runs, decisions),
                         clock)));
   }
 
@@ -44,7 +44,7 @@ final class SlackBeans {
       Locale language,
       Secrets secrets,
       Identities identities,
-      RunDesk desk,
+      RunService service,
       Clock clock) {
     SlackSignature signature =
         new SlackSignature(
@@ -56,7 +56,7 @@ final class SlackBeans {
             () -> secrets.find(slack.botToken()),
             identities::bySlackUser,
             language);
-    return new SlackDoor(settings, signature, desk);
+    return new SlackDoor(settings, signature, service);
   }
 
   /** Empty where no Slack is configured. */

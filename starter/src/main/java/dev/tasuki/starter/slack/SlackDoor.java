@@ -53,7 +53,7 @@ public final class SlackDoor implements AutoCloseable {
   /** What Slack is answered. */
   public record Answer(int status, Optional<String> contentType, String body) {}
 
-  public SlackDoor(Settings settings, SlackSignature signature, RunDesk desk) {
+  public SlackDoor(Settings settings, SlackSignature signature, RunService service) {
     SlackConfig config = new SlackConfig();
     config.setMethodsEndpointUrlPrefix(settings.api());
     config.setHttpClientCallTimeoutMillis(CALL_MILLIS);
@@ -63,13 +63,13 @@ public final class SlackDoor implements AutoCloseable {
     Messages messages = Shown.messages(settings.language());
     SlackPeople people = new SlackPeople(settings.team(), settings.people());
     this.replies = new Replies(slack, settings.token(), URI.create(settings.api()));
-    this.decider = new Decider(people, desk, replies, settings.language());
+    this.decider = new Decider(people, service, replies, settings.language());
     this.app =
         new BoltApp(
                 slack,
                 settings.token(),
                 people,
-                new Commands(desk, settings.language()),
+                new Commands(service, settings.language()),
                 decider,
                 messages)
             .build()

@@ -17,6 +17,7 @@ import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -221,7 +222,7 @@ public final class RunMarkdown {
     };
   }
 
-  private void step(RunView view, RunView.StepView step, StringBuilder text) {
+  private void step(RunView view, StepView step, StringBuilder text) {
     text.append(item(step.depth())).append(mark(step.state())).append(' ');
     text.append(escape(step.title()));
     if (step.state() != StepState.DONE && step.state() != StepState.PENDING) {
@@ -238,7 +239,7 @@ public final class RunMarkdown {
   }
 
   /** Whether what is to say of it stands above. */
-  private static boolean said(RunView view, RunView.StepView step) {
+  private static boolean said(RunView view, StepView step) {
     return view.held().stream().anyMatch(held -> held.path().equals(step.path()))
         || view.questions().stream().anyMatch(asked -> asked.gate().equals(step.path()))
         || view.forms().stream().anyMatch(form -> form.path().equals(step.path()));

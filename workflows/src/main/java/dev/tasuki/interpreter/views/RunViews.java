@@ -20,6 +20,7 @@ import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import dev.tasuki.run.UndoState;
 import dev.tasuki.type.Kept;
 import dev.tasuki.type.Values;
@@ -136,7 +137,7 @@ public final class RunViews {
     return new Glance(view, window.before(), window.after(), from > 0);
   }
 
-  private RunView view(Open open, List<RunView.Change> changes, List<RunView.StepView> shown) {
+  private RunView view(Open open, List<RunView.Change> changes, List<StepView> shown) {
     RunState state = state();
     StartRecord start = run.start.body();
     return new RunView(
@@ -166,7 +167,8 @@ public final class RunViews {
         run.memory.evidence,
         run.memory.proposals,
         StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
-        start.bundle());
+        start.bundle(),
+        List.of());
   }
 
   private String wrong(Open open) {

@@ -4,7 +4,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.state.StepMemory;
-import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +28,9 @@ final class StepViews {
    * @param before steps of the body that are left out before these
    * @param after the same, behind
    */
-  record Window(List<RunView.StepView> steps, int before, int after) {}
+  record Window(List<StepView> steps, int before, int after) {}
 
-  List<RunView.StepView> all() {
+  List<StepView> all() {
     return of(run.tree.body());
   }
 
@@ -51,8 +51,8 @@ final class StepViews {
     return at.position;
   }
 
-  private List<RunView.StepView> of(List<Node> nodes) {
-    List<RunView.StepView> steps = new ArrayList<>();
+  private List<StepView> of(List<Node> nodes) {
+    List<StepView> steps = new ArrayList<>();
     for (Node node : nodes) {
       steps.add(step(node));
       node.undo.forEach(undo -> addAside(undo, steps));
@@ -61,7 +61,7 @@ final class StepViews {
     return steps;
   }
 
-  private void addAside(Node node, List<RunView.StepView> steps) {
+  private void addAside(Node node, List<StepView> steps) {
     StepMemory memory = run.memory.steps.get(node.path);
     if (memory != null && memory.started.isPresent()) {
       steps.add(step(node));
@@ -69,9 +69,9 @@ final class StepViews {
     node.children.forEach(child -> addAside(child, steps));
   }
 
-  private RunView.StepView step(Node node) {
+  private StepView step(Node node) {
     StepMemory step = run.step(node);
-    return new RunView.StepView(
+    return new StepView(
         node.path,
         node.depth,
         node.item() ? "item" : node.step.kind(),

@@ -13,14 +13,14 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunView;
-import dev.tasuki.starter.slack.RunDesk;
+import dev.tasuki.starter.slack.RunService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Records what Slack asked for; refuses everybody but alice, as a run would. */
-final class RecordingDesk implements RunDesk {
+final class RecordingRunService implements RunService {
   /** A run that waits for a lock of another one. */
   static final String QUEUED = "queued";
 

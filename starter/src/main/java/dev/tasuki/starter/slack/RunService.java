@@ -14,7 +14,7 @@ import java.util.List;
  * What people in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
  * dev.tasuki.problem.RunbookException} whose message is for that person.
  */
-public interface RunDesk {
+public interface RunService {
   StartAnswer start(Person person, StartRequest request);
 
   /** What a start would do; nothing is started. */

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The desk of this starter: the same services that the API calls. */
-final class StarterDesk implements RunDesk {
+/** Passes what people do in Slack on to the same services that the API calls. */
+final class StarterRunService implements RunService {
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
           .filter(RunState::ended)
@@ -29,7 +29,7 @@ final class StarterDesk implements RunDesk {
   private final Runs runs;
   private final Decisions decisions;
 
-  StarterDesk(Runs runs, Decisions decisions) {
+  StarterRunService(Runs runs, Decisions decisions) {
     this.runs = runs;
     this.decisions = decisions;
   }

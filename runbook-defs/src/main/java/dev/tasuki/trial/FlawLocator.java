@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds in a file what a path such as {@code items[0].ready} speaks of. */
-final class FlawPlaces {
+final class FlawLocator {
   private static final Pattern PART = Pattern.compile("([^.\\[\\]]+)|\\[(\\d{1,6})\\]");
 
-  private FlawPlaces() {}
+  private FlawLocator() {}
 
   /** The place of the last key of the path, or of the nearest thing around it. */
   static Place of(YamlNode node, String path) {

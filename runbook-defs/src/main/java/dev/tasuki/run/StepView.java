@@ -1,0 +1,42 @@
+package dev.tasuki.run;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * One line of the step tree.
+ *
+ * @param depth 0 for a step of the body
+ * @param kind the language's key, such as {@code action}
+ * @param action of an action step; otherwise empty
+ * @param detail what a person should know of its state in one line: result, progress, reason of
+ *     failure
+ */
+public record StepView(
+    String path,
+    int depth,
+    String kind,
+    String title,
+    String action,
+    StepState state,
+    String detail,
+    int attempts,
+    Optional<Instant> started,
+    Optional<Instant> ended) {
+  /** How the end of a path looks where the runbook gives a step no name. */
+  private static final Pattern UNNAMED =
+      Pattern.compile(
+          "(?:^|/)(?:assert|choose|finish|foreach|parallel|run|set|steps|wait)-[0-9]+$");
+
+  /** Whether nobody has named it, and nothing is wrong with it: people need not see it. */
+  public boolean quiet() {
+    boolean untitled = title.isEmpty() || title.equals(path);
+    return untitled && action.isEmpty() && UNNAMED.matcher(path).find() && !state.bad();
+  }
+
+  /** The same step with another line of detail. */
+  public StepView withDetail(String text) {
+    return new StepView(path, depth, kind, title, action, state, text, attempts, started, ended);
+  }
+}

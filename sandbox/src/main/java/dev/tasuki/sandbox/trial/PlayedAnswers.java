@@ -1,0 +1,192 @@
+package dev.tasuki.sandbox.trial;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.given.ChangedInputs;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.AnswerRecord;
+import dev.tasuki.record.CommandRecord;
+import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.SwitchRecord;
+import dev.tasuki.record.SwitchScope;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.RunView.Form;
+import dev.tasuki.run.RunView.Held;
+import dev.tasuki.run.RunView.Question;
+import dev.tasuki.switches.SwitchesWorkflow;
+import dev.tasuki.trial.PersonAct;
+import dev.tasuki.trial.PersonAct.Deed;
+import dev.tasuki.workflow.RunOperations;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Sends what the people of a case do to its runs, as the records that the starter would sign. */
+final class PlayedAnswers {
+  private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
+
+  private final List<String> groups;
+  private final SpokenTo spokenTo;
+  private final PlayedHands hands;
+  private final Ledger ledger;
+  private final Runnable stop;
+  private int clicks;
+
+  /**
+   * The answers of one case.
+   *
+   * @param groups that everybody is in: who may decide is a matter of policy, not of a runbook
+   * @param stop ends the run at once, since the case has failed
+   */
+  PlayedAnswers(
+      List<String> groups, SpokenTo spokenTo, PlayedHands hands, Ledger ledger, Runnable stop) {
+    this.groups = groups;
+    this.spokenTo = spokenTo;
+    this.hands = hands;
+    this.ledger = ledger;
+    this.stop = stop;
+  }
+
+  void turn(String run, PersonAct act, boolean paused) {
+    SwitchRecord order =
+        new SwitchRecord(
+            SwitchScope.RUN,
+            run,
+            paused,
+            person(act),
+            "the test says so",
+            click(),
+            Instant.EPOCH.plusSeconds(clicks));
+    spokenTo
+        .client()
+        .newUntypedWorkflowStub(run)
+        .signal(SwitchesWorkflow.SWITCHED, spokenTo.signer().sign(order));
+  }
+
+  Answer decide(RunView view, Question question, PersonAct act) {
+    return switch (act.deed()) {
+      case Deed.Approve _ -> decide(view, question, act, Verdict.APPROVE, "");
+      case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
+      case Deed.Deny deny -> decide(view, question, act, Verdict.DENY, deny.reason());
+      case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
+          unfit(act, "asks for an approval");
+    };
+  }
+
+  private Answer decide(
+      RunView view, Question question, PersonAct act, Verdict verdict, String reason) {
+    DecisionRecord decision =
+        new DecisionRecord(
+            view.id(),
+            view.firstRunId(),
+            question.gate(),
+            question.revision(),
+            question.digest(),
+            person(act),
+            verdict,
+            reason,
+            click(),
+            Instant.EPOCH,
+            verdict == Verdict.APPROVE ? question.confirm() : "",
+            false);
+    return spokenTo.say(view.id(), RunOperations.DECIDE, decision);
+  }
+
+  Answer answer(RunView view, Form form, PersonAct act) {
+    if (act.deed() instanceof Deed.Choose choose && aborts(choose)) {
+      return abort(view, act, choose);
+    }
+    if (!(act.deed() instanceof Deed.Fill fill)) {
+      return unfit(act, "asks for a form to be filled");
+    }
+    AnswerRecord answer =
+        new AnswerRecord(
+            view.id(),
+            view.firstRunId(),
+            form.path(),
+            form.revision(),
+            fill.fields(),
+            IntStream.rangeClosed(1, form.checklist().size()).boxed().toList(),
+            person(act),
+            click(),
+            Instant.EPOCH);
+    // Of a task, the answer says that it is done.
+    hands.happenedSaysSomebody(act.at());
+    return spokenTo.say(view.id(), RunOperations.ANSWER, answer);
+  }
+
+  private static boolean aborts(Deed.Choose choose) {
+    return choose.way().equals(WayOn.ABORT.word());
+  }
+
+  /** Of a run that is not held. */
+  private Answer abort(RunView view, PersonAct act, Deed.Choose choose) {
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.firstRunId(),
+            "",
+            0,
+            WayOn.ABORT,
+            !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            new TreeMap<>(),
+            "");
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  Answer command(RunView view, Held held, PersonAct act) {
+    if (!(act.deed() instanceof Deed.Choose choose)) {
+      return unfit(act, "is held, and offers: " + String.join(", ", held.ways()));
+    }
+    WayOn way =
+        Arrays.stream(WayOn.values())
+            .filter(one -> one.word().equals(choose.way()))
+            .findFirst()
+            .orElseThrow();
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.firstRunId(),
+            held.path(),
+            held.revision(),
+            way,
+            way == WayOn.ABORT && !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            way == WayOn.RETRY
+                ? INPUTS.typed(held.action(), held.input(), choose.fields())
+                : choose.fields(),
+            choose.proof());
+    if (choose.way().equals("done")) {
+      hands.happenedSaysSomebody(act.at());
+    }
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  private Answer unfit(PersonAct act, String what) {
+    ledger.trouble(
+        "at \"%s\" the run %s; %s does something else there (line %d)"
+            .formatted(act.at(), what, act.by(), act.place().line()));
+    stop.run();
+    return new Answer(false, "");
+  }
+
+  private Person person(PersonAct act) {
+    return new Person(act.by(), groups);
+  }
+
+  private synchronized String click() {
+    clicks++;
+    return "click-" + clicks;
+  }
+}
