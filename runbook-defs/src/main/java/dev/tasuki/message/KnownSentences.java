@@ -42,9 +42,18 @@ public final class KnownSentences {
 
   private final SentenceIndex sentences;
   private final SentenceIndex withParts;
+  private final Semicolons semicolons;
 
-  private KnownSentences(List<Known> sentences, List<Known> parts) {
+  /** What a semicolon in a text most likely is. */
+  public enum Semicolons {
+    /** The end of a sentence: the text is split first. */
+    END_SENTENCES,
+    /** Part of a value, such as a command: it stays, and only an unknown text is split there. */
+    MAY_BE_DATA
+  }
 
+  private KnownSentences(List<Known> sentences, List<Known> parts, Semicolons semicolons) {
+    this.semicolons = semicolons;
     this.sentences = new SentenceIndex(sentences);
     this.withParts = new SentenceIndex(Stream.concat(sentences.stream(), parts.stream()).toList());
   }
@@ -56,8 +65,9 @@ public final class KnownSentences {
    * @param sentences names of files with whole sentences
    * @param parts names of files with parts, which mean something in a hole only
    */
-  public static KnownSentences of(Class<?> room, List<String> sentences, List<String> parts) {
-    return new KnownSentences(read(room, sentences), read(room, parts));
+  public static KnownSentences of(
+      Class<?> room, List<String> sentences, List<String> parts, Semicolons semicolons) {
+    return new KnownSentences(read(room, sentences), read(room, parts), semicolons);
   }
 
   /** In Japanese; empty if it is not known. The sentence is data, and not escaped. */
@@ -66,9 +76,13 @@ public final class KnownSentences {
   }
 
   private Optional<String> japanese(String english, int depth) {
-    return depth == DEEPEST
-        ? Optional.empty()
-        : joined(english, depth).or(() -> one(english, depth));
+    if (depth == DEEPEST) {
+      return Optional.empty();
+    }
+    return switch (semicolons) {
+      case END_SENTENCES -> joined(english, depth).or(() -> one(english, depth));
+      case MAY_BE_DATA -> one(english, depth).or(() -> joined(english, depth));
+    };
   }
 
   private Optional<String> one(String english, int depth) {
@@ -78,7 +92,7 @@ public final class KnownSentences {
   /** Several sentences with semicolons between them; one may have a semicolon itself. */
   private Optional<String> joined(String english, int depth) {
     List<String> pieces = List.of(english.split(BETWEEN, -1));
-    if (pieces.size() == 1 || pieces.size() > MOST_JOINED || isOneSentence(english)) {
+    if (pieces.size() == 1 || pieces.size() > MOST_JOINED) {
       return Optional.empty();
     }
     StringBuilder said = new StringBuilder();
@@ -86,20 +100,18 @@ public final class KnownSentences {
     for (int to = 1; to <= pieces.size(); to++) {
       Optional<String> next = one(String.join(BETWEEN, pieces.subList(from, to)), depth);
       if (next.isPresent()) {
-        said.append(said.isEmpty() || ENDS_SENTENCE.matcher(said).find() ? "" : "。")
-            .append(next.get());
+        said.append(said.isEmpty() ? "" : separatorAfter(said)).append(next.get());
         from = to;
       }
     }
     return from == pieces.size() ? Optional.of(said.toString()) : Optional.empty();
   }
 
-  /** Whether a known sentence has all these semicolons itself. */
-  private boolean isOneSentence(String english) {
-    return sentences
-        .find(english)
-        .filter(found -> found.parts().stream().noneMatch(part -> part.contains(BETWEEN)))
-        .isPresent();
+  private String separatorAfter(CharSequence said) {
+    return switch (semicolons) {
+      case END_SENTENCES -> ENDS_SENTENCE.matcher(said).find() ? "" : "。";
+      case MAY_BE_DATA -> BETWEEN;
+    };
   }
 
   private String filled(Found found, int depth) {

@@ -45,7 +45,8 @@ public final class Sentences {
         KnownSentences.of(
             Sentences.class,
             List.of("sentences", "runs", "hands", "requests", "trials", "catalogue"),
-            List.of("phrases"));
+            List.of("phrases"),
+            KnownSentences.Semicolons.MAY_BE_DATA);
 
     private Japanese() {}
   }

@@ -27,7 +27,8 @@ public final class ProblemText {
         KnownSentences.of(
             ProblemText.class,
             List.of("files", "steps", "rules", "settings"),
-            List.of("parts", "/dev/tasuki/message/catalogue"));
+            List.of("parts", "/dev/tasuki/message/catalogue"),
+            KnownSentences.Semicolons.END_SENTENCES);
 
     private Japanese() {}
   }

@@ -64,6 +64,18 @@ class SentencesTest {
     assertThat(ja("scale replicas: was 3, is 5")).isEqualTo("scale replicas: 承認時は 3、現在は 5");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a; deletes b (UID 1)", "a; nothing was run", "a; makes b", "a; ls"})
+  void aSemicolonInAValueStays(String value) {
+    assertThat(ja("with the arguments " + value)).contains(value);
+    assertThat(
+            ja(
+                "the run is held at \"x\": "
+                    + "no node \"%s\"".formatted(value)
+                    + " (nobody in \"people\" answers it)"))
+        .contains(value);
+  }
+
   /** A more general sentence must not take the place of another, nor lose a value of it. */
   @ParameterizedTest
   @ValueSource(strings = {"sentences", "runs", "hands", "requests", "trials", "catalogue"})

@@ -4,6 +4,7 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
+import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunText;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.TerminalText;
@@ -88,7 +89,9 @@ final class TrialText {
 
   private List<String> tree(RunView view) {
     List<String> lines = new ArrayList<>();
-    lines.add(INDENT.repeat(2) + messages.text("tree", TerminalText.line(view.now())));
+    lines.add(
+        INDENT.repeat(2)
+            + messages.text("tree", TerminalText.line(NowText.of(view, messages.language()))));
     Instant end = view.ended().orElse(view.started());
     new RunText(new RunText.Style(language, color, ZoneOffset.UTC))
         .tree(view, end)
