@@ -17,3 +17,8 @@ steps:
     with: { service: kms, operation: GetKeyRotationStatus, params: { keyId: k1 } }
   - assert: steps.status.isLogging
     message: It does not log.
+  - id: start
+    gate: Start logging again?
+    action: aws.call
+    with: { service: cloudtrail, operation: StartLogging, params: { name: "${params.trail}" } }
+    undo: { none: Logging stays on. }
