@@ -12,9 +12,11 @@ import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
+import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.EncodedValues;
 import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -32,8 +34,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * A Temporal server in this process, whose time is skipped, with one worker. Each case has its own,
- * so that no lock and no time of one case reaches another.
+ * A Temporal server in this process, whose time is skipped, with one worker. Cases are played on it
+ * one after the other: they share its clock.
  */
 final class Playground implements AutoCloseable {
   /** Of this process alone: a test decides nothing elsewhere. */
@@ -61,26 +63,24 @@ final class Playground implements AutoCloseable {
   }
 
   private final TestWorkflowEnvironment server;
-  private volatile Runnable broken = () -> {};
-  private volatile Consumer<RunView> seen = _ -> {};
+  private volatile Optional<Player> player = Optional.empty();
+
+  /**
+   * The case that is played.
+   *
+   * @param id of its run; those that it starts have ids that begin with this one
+   * @param seen is shown each of its runs whenever that has done all it can for now
+   * @param broken is told when the server has broken a run
+   */
+  record Player(String id, DynamicActivity hands, Consumer<RunView> seen, Runnable broken) {}
 
   Playground(Instant begins) {
     this.server =
         server(
             begins,
-            List.of(new RefusedCancellations(() -> broken.run())),
-            new Lookout(view -> seen.accept(view)));
-  }
-
-  /**
-   * Starts the worker.
-   *
-   * @param seen is shown each run whenever it has done all it can for now
-   * @param broken is told when the server has broken a run
-   */
-  void start(DynamicActivity hands, Consumer<RunView> seen, Runnable broken) {
-    this.seen = seen;
-    this.broken = broken;
+            List.of(new RefusedCancellations(() -> player.ifPresent(now -> now.broken().run()))),
+            new Lookout(view -> playerOf(view.id()).ifPresent(now -> now.seen().accept(view))));
+    DynamicActivity hands = this::act;
     Worker worker = server.newWorker(TaskQueues.DEFAULT, oneAfterTheOther());
     RunbookWorkflow.register(worker, VERIFIER);
     worker.registerWorkflowImplementationTypes(FairLock.class);
@@ -90,6 +90,24 @@ final class Playground implements AutoCloseable {
         };
     worker.registerActivitiesImplementations(watch, hands);
     server.start();
+  }
+
+  /** A case begins, and the one before is over. */
+  void enter(Player next) {
+    player = Optional.of(next);
+  }
+
+  private Optional<Player> playerOf(String run) {
+    return player.filter(now -> run.equals(now.id()) || run.startsWith(now.id() + ":"));
+  }
+
+  private Object act(EncodedValues arguments) {
+    String run = String.valueOf(Activity.getExecutionContext().getInfo().getWorkflowId());
+    return playerOf(run)
+        .orElseThrow(
+            () -> ApplicationFailure.newNonRetryableFailure("the run is over: " + run, "over"))
+        .hands()
+        .execute(arguments);
   }
 
   /**

@@ -80,14 +80,16 @@ final class TrialRun {
               stop,
               id);
       people = played;
-      playground.start(
-          hands,
-          this::seen,
-          () -> {
-            ledger.standsStill();
-            // Not in the thread that brings the server's answers.
-            var _ = CompletableFuture.runAsync(stop);
-          });
+      playground.enter(
+          new Playground.Player(
+              id,
+              hands,
+              this::seen,
+              () -> {
+                ledger.standsStill();
+                // Not in the thread that brings the server's answers.
+                var _ = CompletableFuture.runAsync(stop);
+              }));
       Optional<RunOutcome> outcome = outcome(client);
       if (ledger.stoodStill()) {
         // Who has spoken to a broken run would wait for its answer for most of a minute.

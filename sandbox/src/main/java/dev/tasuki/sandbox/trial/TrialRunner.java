@@ -16,8 +16,18 @@ final class TrialRunner implements AutoCloseable {
 
   private @Nullable Replays replays;
   private int replayed;
+  private final int casesOnOneServer;
+  private @Nullable Playground playground;
+  private int casesOnThisServer;
 
+  /** Each case has its own server, so that no lock and no time of one case reaches another. */
   TrialRunner() {
+    this(1);
+  }
+
+  /** For cases of different runbooks to which it does not matter when they begin. */
+  TrialRunner(int casesOnOneServer) {
+    this.casesOnOneServer = casesOnOneServer;
     RunbookWorkflow.warmUp();
   }
 
@@ -50,18 +60,42 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /** A run that its server broke says nothing of the runbook, and is played again. */
-  private static TrialRun.Left run(PinnedRunbook runbook, TrialCase trial) {
+  private TrialRun.Left run(PinnedRunbook runbook, TrialCase trial) {
     for (int attempt = 1; ; attempt++) {
-      try (Playground playground = new Playground(trial.begins())) {
-        TrialRun.Left left = new TrialRun(runbook, trial).run(playground);
-        if (!left.ledger().stoodStill()) {
-          return left;
-        }
-        if (attempt == MOST_ATTEMPTS) {
-          left.ledger().trouble("the test server broke the run %d times".formatted(attempt));
-          return left;
-        }
+      TrialRun.Left left = runOnce(runbook, trial);
+      if (!left.ledger().stoodStill()) {
+        return left;
       }
+      if (attempt == MOST_ATTEMPTS) {
+        left.ledger().trouble("the test server broke the run %d times".formatted(attempt));
+        return left;
+      }
+    }
+  }
+
+  private TrialRun.Left runOnce(PinnedRunbook runbook, TrialCase trial) {
+    if (playground == null) {
+      playground = new Playground(trial.begins());
+    }
+    boolean clean = false;
+    try {
+      TrialRun.Left left = new TrialRun(runbook, trial).run(playground);
+      // What went wrong may have left its locks and its clock behind.
+      clean = !left.ledger().stoodStill() && left.ledger().troubles().isEmpty();
+      return left;
+    } finally {
+      casesOnThisServer++;
+      if (!clean || casesOnThisServer == casesOnOneServer) {
+        stopServer();
+      }
+    }
+  }
+
+  private void stopServer() {
+    if (playground != null) {
+      playground.close();
+      playground = null;
+      casesOnThisServer = 0;
     }
   }
 
@@ -79,6 +113,7 @@ final class TrialRunner implements AutoCloseable {
 
   @Override
   public void close() {
+    stopServer();
     if (replays != null) {
       replays.close();
     }

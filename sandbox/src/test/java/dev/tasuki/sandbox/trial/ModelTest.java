@@ -27,6 +27,9 @@ final class ModelTest {
   private static final long SEED = Long.getLong("tasuki.model.seed", 1);
   private static final int AT_ONCE = 2;
 
+  /** Played on one server, till its history has grown enough. */
+  private static final int ON_ONE_SERVER = 100;
+
   @Test
   void randomRunbooksDoWhatTheModelSays(@TempDir Path folder) throws Exception {
     System.out.printf("seeds %d to %d%n", SEED, SEED + RUNBOOKS - 1);
@@ -57,7 +60,7 @@ final class ModelTest {
 
   private static boolean playAll(Queue<TrialFile> left, Queue<String> wrong, AtomicInteger replayed)
       throws Exception {
-    try (TrialRunner runner = new TrialRunner()) {
+    try (TrialRunner runner = new TrialRunner(ON_ONE_SERVER)) {
       for (TrialFile file = left.poll(); file != null; file = left.poll()) {
         play(runner, file, wrong);
       }
