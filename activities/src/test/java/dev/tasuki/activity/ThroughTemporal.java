@@ -71,6 +71,8 @@ final class ThroughTemporal implements AutoCloseable {
     temporal =
         TestWorkflowEnvironment.newInstance(
             TestEnvironmentOptions.newBuilder()
+                // Else the clock may jump years in one call, until the SDK's durations overflow.
+                .setUseTimeskipping(false)
                 .setWorkerFactoryOptions(
                     WorkerFactoryOptions.newBuilder()
                         .setShutdownCheckInterval(Duration.ofMillis(1))
