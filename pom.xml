@@ -57,8 +57,8 @@
     <tasuki.model.runbooks>300</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
-    <!-- Tests start JVMs and servers of their own beside this one, on two cores. -->
-    <test.jvm>-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
+    <!-- Tests start JVMs and servers of their own beside this one, on two cores. One that hangs fails, and shows its threads. -->
+    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -347,6 +347,8 @@
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-Xmn512m</arg>
+              <arg>-J-XX:MetaspaceSize=256m</arg>
             </compilerArgs>
             <fork>true</fork>
           </configuration>
@@ -370,6 +372,10 @@
             <argLine>${test.jvm} -Dtasuki.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${it.forks}</forkCount>
+            <environmentVariables>
+              <!-- Temporal and the control plane collect garbage less often: more memory, less processor time. -->
+              <GOGC>400</GOGC>
+            </environmentVariables>
             <systemPropertyVariables>
               <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
               <tasuki.kill-matrix>${tasuki.kill-matrix}</tasuki.kill-matrix>

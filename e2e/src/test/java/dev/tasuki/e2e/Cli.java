@@ -1,7 +1,10 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.cli.Tasuki;
+import dev.tasuki.installation.ClassArchive;
+import dev.tasuki.installation.Installation;
 import dev.tasuki.sandbox.Sandbox;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +32,7 @@ record Cli(Sandbox sandbox, String person) {
 
   /** A command that needs no starter. */
   static Said run(List<String> arguments) {
+    List<String> jars = Installation.at(SharedSandbox.home()).classPath("cli");
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -37,9 +41,10 @@ record Cli(Sandbox sandbox, String person) {
                 "-XX:+UseSerialGC",
                 "-Dtasuki.home=" + SharedSandbox.home(),
                 "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
-                Tasuki.class.getName()));
+                String.join(File.pathSeparator, jars),
+                "-Xlog:disable"));
+    command.addAll(ClassArchive.options(SharedSandbox.home().resolve("e2e/target/cli.jsa"), jars));
+    command.add(Tasuki.class.getName());
     command.addAll(arguments);
     try {
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -85,7 +85,7 @@ public final class Installation {
   }
 
   /** The jar of a module, and all that it needs. */
-  List<String> classPath(String module) {
+  public List<String> classPath(String module) {
     Path jar = jar(module);
     Path list = jar.resolveSibling(unpacked ? module + ".classpath" : "dependencies.classpath");
     for (Path needed : List.of(jar, list)) {

@@ -2,10 +2,13 @@ package dev.tasuki.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.installation.Installation;
 import dev.tasuki.installation.Program;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
@@ -13,7 +16,9 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +48,8 @@ class SandboxIT {
   void whatIsStartedFirstAfterABuildLeavesArchivesByWhichLaterOnesStartQuicker() {
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.quiet(HOME, folder.resolve("one")))) {
       assertThat(sandbox.processes()).hasSize(4).allMatch(ChildProcess::alive);
+      // Later tests start from these archives, so the classes of a run are to be in them.
+      askAboutAnIllNode(sandbox);
     }
     Installation installation = Installation.at(HOME);
     assertThat(List.of(Program.WORKER, Program.STARTER))
@@ -86,6 +93,28 @@ class SandboxIT {
                                           .asText()
                                           .equals("True"))))
           .isTrue();
+    }
+  }
+
+  private static void askAboutAnIllNode(Sandbox sandbox) {
+    String alert =
+        AlertmanagerPost.nodeNotReady(
+            sandbox.clusterName(),
+            sandbox.makeNodeIll(),
+            "firing",
+            Instant.now().minusSeconds(900),
+            new TreeMap<>(Map.of("tasuki_patience", "5s")));
+    String run =
+        Json.read(sandbox.sendAlert(alert).body(), JsonNode.class).at("/runs/0/id").asText();
+    assertThat(Await.until(Duration.ofMinutes(3), () -> asks(sandbox, run))).isTrue();
+  }
+
+  /** No, too, while the worker is too busy to answer. */
+  private static boolean asks(Sandbox sandbox, String run) {
+    try {
+      return !sandbox.api().run(run, sandbox.person(DemoPerson.TARO)).view().questions().isEmpty();
+    } catch (RunbookException notYet) {
+      return false;
     }
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -32,10 +33,6 @@ import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +58,6 @@ final class Rig implements AutoCloseable {
   final Ledger ledger = new Ledger();
   private final WorkerClasses classes = WorkerClasses.ofThisJvm(home());
   private final SigningKeys keys = SigningKeys.make("matrix");
-  private final HttpClient http = HttpClient.newHttpClient();
   private final Path folder;
   private final Path binary;
   private final int port = Ports.free();
@@ -83,8 +79,13 @@ final class Rig implements AutoCloseable {
    * @param history events after which a run goes on in a new execution; 0 for the server's measure
    */
   Rig(int history) {
+    this(history, temporaryFolder());
+    classes.archiveOnce(Rig::playOneRun);
+  }
+
+  private Rig(int history, Path folder) {
     this.history = history;
-    this.folder = temporaryFolder();
+    this.folder = folder;
     this.binary =
         new ToolsCache(home(), System.getenv(), _ -> {}, Locale.ENGLISH).fetch().temporal();
     this.server = launch();
@@ -98,6 +99,15 @@ final class Rig implements AutoCloseable {
         WorkflowClient.newInstance(
             stubs,
             WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
+  }
+
+  /** On a server of its own, since tests count the runs of theirs. */
+  private static void playOneRun() {
+    try (Rig rig = new Rig(0, temporaryFolder())) {
+      rig.startWorker("first", rig.port);
+      rig.person(rig.start(Construct.PLAIN.plan(Kind.SAFE))).attend();
+      rig.worker("first").stop(READY);
+    }
   }
 
   static Path home() {
@@ -236,20 +246,7 @@ final class Rig implements AutoCloseable {
             new ChildProcess.Launch(
                 "worker " + name, command, new TreeMap<>(), folder.resolve(name + ".log")));
     workers.put(name, process);
-    process.awaitReady(READY, () -> polls(management));
-  }
-
-  private boolean polls(int management) {
-    URI ready = URI.create("http://127.0.0.1:" + management + "/health/ready");
-    try {
-      HttpRequest request = HttpRequest.newBuilder(ready).timeout(Duration.ofSeconds(2)).build();
-      return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException notYet) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    process.awaitReady(READY, () -> Http.ok("http://127.0.0.1:" + management + "/health/ready"));
   }
 
   /** Starts a run of this plan; its id. */
@@ -384,10 +381,6 @@ final class Rig implements AutoCloseable {
 
   @Override
   public void close() {
-    workers.values().stream()
-        .filter(worker -> worker.alive() && !classes.archived())
-        .findFirst()
-        .ifPresent(worker -> worker.stop(READY));
     workers.values().forEach(ChildProcess::kill);
     stubs.shutdownNow();
     server.close();

@@ -3,8 +3,13 @@ package dev.tasuki.e2e.matrix;
 import dev.tasuki.installation.ClassArchive;
 import dev.tasuki.installation.Release;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
@@ -49,8 +54,22 @@ final class WorkerClasses {
     return ClassArchive.options(archive, path);
   }
 
-  /** Whether a worker has left the archive, so that later ones need not end in order. */
-  boolean archived() {
-    return ClassArchive.isOf(archive, path);
+  /**
+   * Has the archive made where it is missing, once for all JVMs of the build. A worker that finds
+   * none takes four times as long to start, and leaves none when it is killed.
+   *
+   * @param worker starts a worker, lets it work, and ends it in order
+   */
+  void archiveOnce(Runnable worker) {
+    Path lock = archive.resolveSibling(archive.getFileName() + ".lock");
+    try (FileChannel file =
+            FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock _ = file.lock()) {
+      if (!ClassArchive.isOf(archive, path)) {
+        worker.run();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot lock " + lock, e);
+    }
   }
 }

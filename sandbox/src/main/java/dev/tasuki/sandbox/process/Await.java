@@ -5,23 +5,26 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for what only another process knows, by asking again. */
 public final class Await {
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final long SHORTEST_PAUSE = Duration.ofMillis(50).toNanos();
+  private static final long LONGEST_PAUSE = Duration.ofMillis(800).toNanos();
 
   private Await() {}
 
   /**
-   * Asks until the answer is yes.
+   * Asks until the answer is yes. The pauses grow with the wait, since each question takes
+   * processor time from the process that is waited for.
    *
    * @return whether it was yes in time
    * @throws IllegalStateException when the thread is interrupted
    */
   public static boolean until(Duration atMost, BooleanSupplier condition) {
-    long end = System.nanoTime() + atMost.toNanos();
+    long began = System.nanoTime();
     while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - end > 0) {
+      long waited = System.nanoTime() - began;
+      if (waited > atMost.toNanos()) {
         return false;
       }
-      pause(PAUSE);
+      pause(Duration.ofNanos(Math.clamp(waited / 6, SHORTEST_PAUSE, LONGEST_PAUSE)));
     }
     return true;
   }
