@@ -11,7 +11,12 @@
 
   <!-- In the order of the arrows: nothing imports upwards (docs/architecture.md). -->
   <modules>
+    <module>values</module>
+    <module>catalogue</module>
+    <module>records</module>
+    <module>configuration</module>
     <module>runbook-defs</module>
+    <module>protocol</module>
     <module>workflows</module>
     <module>activities</module>
     <module>worker</module>
@@ -34,6 +39,7 @@
     <fabric8.version>7.8.0</fabric8.version>
     <slack.version>1.48.0</slack.version>
     <cel.version>0.14.0</cel.version>
+    <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
     <protobuf.version>4.35.1</protobuf.version>
@@ -101,7 +107,32 @@
       </dependency>
       <dependency>
         <groupId>dev.tasuki</groupId>
+        <artifactId>values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>catalogue</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>records</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>configuration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
         <artifactId>runbook-defs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -164,6 +195,11 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -9,16 +9,16 @@
   </parent>
 
   <artifactId>runbook-defs</artifactId>
-  <description>The runbook language, the action catalogue, the model of tasuki.yml, signed records, the shipped library.</description>
+  <description>The runbook language, its checker, and the shipped library.</description>
 
   <dependencies>
     <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>configuration</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
@@ -27,18 +27,6 @@
     <dependency>
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jsr310</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -51,49 +39,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>dev/tasuki/installation/version.txt</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes>
-          <include>dev/tasuki/installation/version.txt</include>
-        </includes>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
-    <plugins>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>arrows</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>runbook-defs knows neither Temporal nor clouds nor frameworks (docs/architecture.md).</message>
-                  <excludes>
-                    <exclude>io.temporal</exclude>
-                    <exclude>software.amazon.awssdk</exclude>
-                    <exclude>io.fabric8</exclude>
-                    <exclude>com.slack.api</exclude>
-                    <exclude>io.micronaut*</exclude>
-                  </excludes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

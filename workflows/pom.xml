@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>runbook-defs</artifactId>
+      <artifactId>protocol</artifactId>
     </dependency>
     <dependency>
       <groupId>io.temporal</groupId>

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The arrows of docs/architecture.md, between rooms; Enforcer keeps those between modules. */
 final class ArchitectureTest {
-  private static final String[] RUNBOOK_DEFS = {
+  private static final String[] SHARED = {
     "dev.tasuki.api..",
     "dev.tasuki.attempt..",
     "dev.tasuki.catalogue..",
@@ -101,7 +101,7 @@ final class ArchitectureTest {
   @Test
   void everyRoomIsKnownHere() {
     String[] all =
-        Stream.of(RUNBOOK_DEFS, WORKFLOWS, ACTIVITIES, APPLICATIONS, BENCH)
+        Stream.of(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, BENCH)
             .flatMap(Arrays::stream)
             .toArray(String[]::new);
     classes().should().resideInAnyPackage(all).check(HOUSE);
@@ -110,10 +110,10 @@ final class ArchitectureTest {
   }
 
   @Test
-  void runbookDefsKnowsNothingAboveIt() {
+  void theSharedModulesKnowNothingAboveThem() {
     noClasses()
         .that()
-        .resideInAnyPackage(RUNBOOK_DEFS)
+        .resideInAnyPackage(SHARED)
         .should()
         .dependOnClassesThat(
             are(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What the catalogue, runs, hands and the starter say to people is known in Japanese. */
 class JapaneseOfRunsTest {
   private static final String ADD = "add it to a pair of files (_en and _ja) of dev.tasuki.message";
-  private static final Path SENTENCES = Path.of("src/main/resources/dev/tasuki/message");
+  private static final Path SENTENCES = Path.of("../values/src/main/resources/dev/tasuki/message");
   private static final Path ENGLISH_ONLY = Path.of("src/test/resources/english-only.txt");
   private static final List<String> SPEAKERS =
       List.of(

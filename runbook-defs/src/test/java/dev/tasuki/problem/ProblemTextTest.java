@@ -21,7 +21,10 @@ class ProblemTextTest {
   private static final String ADD =
       "add it to files, steps, rules, settings or parts (_en and _ja) of dev.tasuki.problem";
 
-  private static final Path SOURCES = Path.of("src/main/java/dev/tasuki");
+  private static final List<Path> MODULES =
+      Stream.of("values", "catalogue", "configuration", "runbook-defs")
+          .map(module -> Path.of("..", module))
+          .toList();
 
   /** Where problems are made. */
   private static final List<String> RULES =
@@ -67,15 +70,21 @@ class ProblemTextTest {
 
   private static final Pattern ENGLISH = Pattern.compile("(?:[a-z]+ ){2}[a-z]+");
 
-  private static List<Path> files(Path root, String end) throws IOException {
-    try (Stream<Path> all = Files.walk(root)) {
-      return all.filter(file -> file.toString().endsWith(end)).sorted().toList();
+  private static List<Path> files(String place, String end) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path root :
+        MODULES.stream().map(module -> module.resolve(place)).filter(Files::exists).toList()) {
+      try (Stream<Path> all = Files.walk(root)) {
+        all.filter(file -> file.toString().endsWith(end)).sorted().forEach(files::add);
+      }
     }
+    assertThat(files).as(place).isNotEmpty();
+    return files;
   }
 
   private static SortedSet<String> toldOfFixtures() throws IOException {
     SortedSet<String> told = new TreeSet<>();
-    for (Path file : files(Path.of("src/test/resources"), "expected.txt")) {
+    for (Path file : files("src/test/resources", "expected.txt")) {
       Matcher matcher = TOLD.matcher(Files.readString(file));
       while (matcher.find()) {
         told.add(matcher.group(1));
@@ -103,7 +112,7 @@ class ProblemTextTest {
   void whateverTheRulesSayHasAJapaneseSentence() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String rules : RULES) {
-      sources.addAll(files(SOURCES.resolve(rules), ".java"));
+      sources.addAll(files("src/main/java/dev/tasuki/" + rules, ".java"));
     }
     List<String> said =
         SaidTexts.in(sources, ".*Exception").stream()

@@ -252,7 +252,7 @@ public record TasukiConfiguration(
    * Risk × environment → approval; the first rule that fits decides, and where none fits nobody may
    * pass.
    *
-   * @param may who may do what; see {@link dev.tasuki.policy.Allowances}
+   * @param may who may do what; see {@code Allowances}
    */
   public record Policy(
       List<Rule> gates,

@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.tasuki</groupId>
+    <artifactId>tasuki</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>protocol</artifactId>
+  <description>What starter, runs, hands and the command line ask of each other, and what policy answers.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>runbook-defs</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>arrows</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>protocol and the modules below it know neither Temporal nor clouds nor frameworks (docs/architecture.md).</message>
+                  <excludes>
+                    <exclude>io.temporal</exclude>
+                    <exclude>software.amazon.awssdk</exclude>
+                    <exclude>io.fabric8</exclude>
+                    <exclude>com.slack.api</exclude>
+                    <exclude>io.micronaut*</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
