@@ -1,6 +1,7 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.FailureDetails;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.temporal.failure.ApplicationFailure;
@@ -151,6 +152,6 @@ public final class FailureMapper {
   /** One line of bounded length: messages of targets are outside data. */
   private static String plain(String message) {
     String line = message.replaceAll("\\p{Cntrl}+", " ").strip();
-    return line.length() <= MESSAGE_LENGTH ? line : line.substring(0, MESSAGE_LENGTH - 1) + "…";
+    return ShortText.of(line, MESSAGE_LENGTH);
   }
 }

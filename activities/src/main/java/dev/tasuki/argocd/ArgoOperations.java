@@ -10,6 +10,7 @@ import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -175,7 +176,7 @@ final class ArgoOperations {
     return new OperationEnd(
         true,
         now.phase(),
-        message.length() <= MESSAGE ? message : message.substring(0, MESSAGE - 1) + "…",
+        ShortText.of(message, MESSAGE),
         Shown.text(ArgoApplication.revisions(Tree.map(state, "syncResult"), ", ")),
         Shown.some(resources),
         resources.size());

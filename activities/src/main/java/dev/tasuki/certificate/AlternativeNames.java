@@ -35,7 +35,7 @@ final class AlternativeNames {
       case GeneralName.directoryName ->
           other(
               "directory name",
-              String.join(",", Subject.parts(X500Name.getInstance(name.getName()))));
+              String.join(",", DistinguishedName.parts(X500Name.getInstance(name.getName()))));
       case GeneralName.registeredID ->
           other("registered ID", ASN1ObjectIdentifier.getInstance(name.getName()).getId());
       default -> other("tag " + name.getTagNo(), "#" + hex(name));

@@ -25,9 +25,9 @@ final class RequestReader {
     StrictDer.check(request.toASN1Structure(), der);
     RequestedExtensions extensions = new RequestedExtensions(request);
     return new CertificateRequest.Legible(
-        Subject.parts(request.getSubject()),
-        Subject.values(request.getSubject(), BCStyle.CN),
-        Subject.values(request.getSubject(), BCStyle.O),
+        DistinguishedName.parts(request.getSubject()),
+        DistinguishedName.values(request.getSubject(), BCStyle.CN),
+        DistinguishedName.values(request.getSubject(), BCStyle.O),
         extensions.alternatives(),
         key(request.getSubjectPublicKeyInfo()),
         proven(request),

@@ -50,7 +50,7 @@ import dev.tasuki.kubernetes.workload.ScaleHand;
 import dev.tasuki.kubernetes.workload.SetResourcesHand;
 import dev.tasuki.mesh.CheckMeshHand;
 import dev.tasuki.people.TaskHand;
-import dev.tasuki.slack.PostMessage;
+import dev.tasuki.slack.PostMessageHand;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public final class ShippedHands {
       PodWorks works,
       Uploads uploads,
       AwsClients accounts,
-      Optional<PostMessage> slack) {
+      Optional<PostMessageHand> slack) {
     InstantSource clock = InstantSource.system();
     ToolJob tool = new ToolJob(clusters, works);
     List<Hand<?, ?>> hands =

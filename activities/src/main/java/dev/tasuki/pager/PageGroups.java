@@ -5,6 +5,7 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -110,7 +111,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
 
   private static String body(String key, PageRequest request) {
     SortedMap<String, Object> payload = new TreeMap<>();
-    payload.put("summary", cut(request.summary(), LONGEST_SUMMARY));
+    payload.put("summary", ShortText.of(request.summary(), LONGEST_SUMMARY));
     payload.put("source", "tasuki");
     payload.put("severity", "critical");
     SortedMap<String, Object> event = new TreeMap<>();
@@ -124,9 +125,5 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
   /** A longer one is named by its digest. */
   private static String dedup(String key) {
     return key.length() <= LONGEST_KEY ? key : Json.digestOfText(key);
-  }
-
-  private static String cut(String text, int longest) {
-    return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
   }
 }

@@ -9,6 +9,7 @@ import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.util.json.GsonFactory;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
@@ -53,7 +54,7 @@ final class ClosedQuestion {
     if (blocks.isEmpty()) {
       blocks.add(Block.Section.of(decision));
     }
-    String text = SlackText.cut(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
+    String text = ShortText.of(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
     return new SlackMessage(text, Json.write(blocks.stream().limit(MOST_BLOCKS).toList()));
   }
 

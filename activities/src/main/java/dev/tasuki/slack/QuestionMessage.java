@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.run.RunView;
 import java.util.ArrayList;
@@ -260,7 +261,7 @@ final class QuestionMessage {
             messages.text("confirm.title"),
             messages.text(
                 "confirm.text",
-                SlackText.cut(question.ask(), 120),
+                ShortText.of(question.ask(), 120),
                 view.target().name(),
                 view.target().environment()),
             messages.text("button.approve"),

@@ -1,5 +1,6 @@
 package dev.tasuki.slack;
 
+import dev.tasuki.message.ShortText;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -72,7 +73,7 @@ final class SlackText {
   static String plain(String data, int max) {
     StringBuilder text = new StringBuilder();
     data.codePoints().map(c -> visible(c, false)).forEach(text::appendCodePoint);
-    return cut(text.toString(), max);
+    return ShortText.of(text.toString(), max);
   }
 
   /** An instant that every reader sees in the own time zone. */
@@ -82,18 +83,6 @@ final class SlackText {
         + "^{date_short_pretty} {time}|"
         + instant.toString()
         + ">";
-  }
-
-  /** At most {@code max} characters; never half of a character. */
-  static String cut(String text, int max) {
-    if (text.length() <= max) {
-      return text;
-    }
-    int end = max - MORE.length();
-    if (Character.isHighSurrogate(text.charAt(end - 1))) {
-      end--;
-    }
-    return text.substring(0, end) + MORE;
   }
 
   private static String escaped(String data, int max, boolean breaks) {

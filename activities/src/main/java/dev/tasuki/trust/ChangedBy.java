@@ -39,7 +39,7 @@ record ChangedBy(List<CommandRecord> orders) {
           || !ofStep
           || !order.workflowId().equals(call.run().workflowId())
           || !order.firstRunId().equals(call.run().firstRunId())) {
-        throw Lineage.unproven(
+        throw SignedStarts.unproven(
             "%s ordered something else than other inputs for \"%s\" of this run"
                 .formatted(order.person().name(), call.step()));
       }

@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public final class Trust implements Credentials {
   private final Verifier verifier;
-  private final Lineage lineage;
+  private final SignedStarts lineage;
   private final ApprovalCheck approvals;
 
   /**
@@ -39,7 +39,7 @@ public final class Trust implements Credentials {
       String taskQueue,
       InstantSource clock) {
     this.verifier = verifier;
-    this.lineage = new Lineage(verifier, histories, taskQueue);
+    this.lineage = new SignedStarts(verifier, histories, taskQueue);
     this.approvals = new ApprovalCheck(verifier, policy, places, clock);
   }
 
@@ -50,7 +50,7 @@ public final class Trust implements Credentials {
 
   @Override
   public Proven checkChange(ActionCall call, ContractFacts facts, Caller caller) {
-    Lineage.Origin origin = lineage.of(call, caller);
+    SignedStarts.Origin origin = lineage.of(call, caller);
     if (call.mode() != Mode.EXECUTE) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,

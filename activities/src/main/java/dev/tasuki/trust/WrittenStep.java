@@ -41,7 +41,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
     List<Step.Action> origins =
         written.isEmpty() && aside.orElse(true) ? origins(runbook, spots, path, action) : List.of();
     if (written.isEmpty() && origins.isEmpty()) {
-      throw Lineage.unproven(
+      throw SignedStarts.unproven(
           "the definition of \"%s\" calls no %s at \"%s\""
               .formatted(runbook.definition().id(), action, call.step()));
     }
@@ -54,7 +54,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
                 .toList();
     int fits = strangers.indexOf(Optional.<String>empty());
     if (fits < 0) {
-      throw Lineage.unproven(
+      throw SignedStarts.unproven(
           "the input \"%s\" of \"%s\" is neither as it is written nor as somebody ordered it"
               .formatted(strangers.getFirst().orElseThrow(), call.step()));
     }

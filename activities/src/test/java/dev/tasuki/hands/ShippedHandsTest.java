@@ -14,7 +14,7 @@ import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
-import dev.tasuki.slack.PostMessage;
+import dev.tasuki.slack.PostMessageHand;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class ShippedHandsTest {
   @Test
   void everyHandThatIsWrittenIsInTheListAndItsContractInTheCatalogue() {
     assertThat(WRITTEN)
-        .filteredOn(type -> !type.isEquivalentTo(PostMessage.class))
+        .filteredOn(type -> !type.isEquivalentTo(PostMessageHand.class))
         .extracting(JavaClass::getName)
         .containsExactlyInAnyOrderElementsOf(
             shipped.all().stream().map(hand -> hand.getClass().getName()).toList());

@@ -92,7 +92,7 @@ public final class ChangedChannels {
 
     @Override
     public Hand<?, ?> hand() {
-      return new PostMessage(api, channel);
+      return new PostMessageHand(api, channel);
     }
 
     @Override

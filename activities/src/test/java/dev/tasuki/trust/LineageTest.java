@@ -142,9 +142,9 @@ class LineageTest {
 
   @Test
   void aStartThatIsFoundLaterStartsNothing() {
-    allowed(begunAt(Forgery.NOW.plus(Lineage.LONGEST_START), "run-1", "run-1"));
+    allowed(begunAt(Forgery.NOW.plus(SignedStarts.LONGEST_START), "run-1", "run-1"));
     refused(
-        begunAt(Forgery.NOW.plus(Lineage.LONGEST_START).plusMillis(1), "run-1", "run-1"),
+        begunAt(Forgery.NOW.plus(SignedStarts.LONGEST_START).plusMillis(1), "run-1", "run-1"),
         "a start counts for 15 minutes");
     refused(begunAt(Forgery.NOW.minus(Duration.ofMinutes(2)), "run-1", "run-1"), "15 minutes");
   }

@@ -38,7 +38,8 @@ public final class BenchApplication {
   }
 
   private static void compare(int rounds, int runs) {
-    List<Variant> both = List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.compared()));
+    List<ComparedWorkflow> both =
+        List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.compared()));
     warm(both, runs);
     for (int atOnce : List.of(1, 8)) {
       System.out.println(new Comparison(both, rounds, runs, atOnce).table());
@@ -46,14 +47,14 @@ public final class BenchApplication {
   }
 
   private static void changes(int rounds, int runs) {
-    List<Variant> all =
+    List<ComparedWorkflow> all =
         List.of(new ByHand(), new ByRunbook("runbook with changes", BenchRunbooks.changing()));
     warm(all, runs);
     System.out.println(new Comparison(all, rounds, runs, 1).table());
   }
 
   /** So that the compiler is done before the first round. */
-  private static void warm(List<Variant> variants, int runs) {
+  private static void warm(List<ComparedWorkflow> variants, int runs) {
     var _ = new Comparison(variants, 2, runs * 2, 4).table();
   }
 

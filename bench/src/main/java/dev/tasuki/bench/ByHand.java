@@ -5,7 +5,7 @@ import dev.tasuki.record.Mode;
 import io.temporal.client.WorkflowStub;
 
 /** The hand-written workflow. */
-final class ByHand implements Variant {
+final class ByHand implements ComparedWorkflow {
   @Override
   public String name() {
     return "hand-written";
@@ -26,7 +26,7 @@ final class ByHand implements Variant {
 
   @Override
   public Runnable approval(WorkflowStub run, String id) {
-    Standing standing = run.query(HandWritten.STANDING, Standing.class);
+    HandWrittenView standing = run.query(HandWritten.STANDING, HandWrittenView.class);
     if (standing.question().isEmpty()) {
       throw new IllegalStateException(id + " asks nothing");
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A runbook of ours. */
-final class ByRunbook implements Variant {
+final class ByRunbook implements ComparedWorkflow {
   private final String name;
   private final PinnedRunbook runbook;
 

@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 final class Comparison {
   private static final int WARM = 30;
 
-  private final List<Variant> variants;
+  private final List<ComparedWorkflow> variants;
   private final int rounds;
   private final int count;
   private final int atOnce;
@@ -20,7 +20,7 @@ final class Comparison {
   private final List<List<Segment.Cost>> costs = new ArrayList<>();
 
   /** What is compared, the first variant being the measure of the others. */
-  Comparison(List<Variant> variants, int rounds, int count, int atOnce) {
+  Comparison(List<ComparedWorkflow> variants, int rounds, int count, int atOnce) {
     this.variants = List.copyOf(variants);
     this.rounds = rounds;
     this.count = count;
@@ -49,7 +49,7 @@ final class Comparison {
 
   private void round(int round) {
     try (Stage stage = new Stage()) {
-      for (Variant variant : variants) {
+      for (ComparedWorkflow variant : variants) {
         var _ = new Segment(stage, variant).measure("warm", WARM, atOnce);
       }
       for (int i = 0; i < variants.size(); i++) {

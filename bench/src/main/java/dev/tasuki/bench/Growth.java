@@ -53,7 +53,7 @@ final class Growth {
   }
 
   private Cost once(int size) {
-    Variant variant = new ByRunbook(what, runbook.apply(size));
+    ComparedWorkflow variant = new ByRunbook(what, runbook.apply(size));
     try (Stage stage = new Stage()) {
       System.gc();
       String id = variant.type() + ":" + size;

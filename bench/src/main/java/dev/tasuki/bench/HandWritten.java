@@ -25,5 +25,5 @@ public interface HandWritten {
   void mayApprove(Person person);
 
   @QueryMethod(name = STANDING)
-  Standing standing();
+  HandWrittenView standing();
 }

@@ -132,7 +132,7 @@ public final class HandWrittenWorkflow implements HandWritten {
   }
 
   @Override
-  public Standing standing() {
-    return new Standing(state, question, lines());
+  public HandWrittenView standing() {
+    return new HandWrittenView(state, question, lines());
   }
 }

@@ -18,7 +18,7 @@ final class Segment {
   private static final long PATIENCE_SECONDS = 120;
 
   private final Stage stage;
-  private final Variant variant;
+  private final ComparedWorkflow variant;
   private final Queue<Once> runs = new ConcurrentLinkedQueue<>();
 
   /** Milliseconds of one run. */
@@ -34,7 +34,7 @@ final class Segment {
    */
   record Cost(double whole, double onward, double worker, double process, Stage.Size size) {}
 
-  Segment(Stage stage, Variant variant) {
+  Segment(Stage stage, ComparedWorkflow variant) {
     this.stage = stage;
     this.variant = variant;
   }

@@ -22,7 +22,7 @@ final class ComparisonTest {
 
   @Test
   void eachVariantIsApprovedOnceAndRunsAllTenSteps() {
-    for (Variant variant :
+    for (ComparedWorkflow variant :
         List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.compared()))) {
       Segment.Cost cost = new Segment(stage, variant).measure(variant.type() + "-t", 2, 2);
       assertThat(cost.onward()).isPositive();

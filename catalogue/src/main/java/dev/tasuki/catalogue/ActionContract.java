@@ -101,14 +101,14 @@ public record ActionContract<I extends Record, O>(
   public ContractFacts facts(Variant variant) {
     ActionContract<I, O> varied = variant.appliedTo(this);
     ContractSchema base = ContractSchema.of(this);
-    Optional<Answer> answer = variant.answer();
+    Optional<VariantAnswer> answer = variant.answer();
     List<ContractSchema.Input> inputs =
         base.inputs().stream().map(one -> varied.narrowed(one, variant)).toList();
     ContractSchema schema =
         new ContractSchema(
             inputs,
-            answer.map(Answer::type).orElse(base.output()),
-            answer.map(Answer::outputs).orElse(base.outputs()));
+            answer.map(VariantAnswer::type).orElse(base.output()),
+            answer.map(VariantAnswer::outputs).orElse(base.outputs()));
     return varied.facts(variant.when(), schema);
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.type.MomentText;
@@ -213,7 +214,7 @@ public final class AnswerCompletion {
   }
 
   private static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+    return ShortText.of(text, LONGEST);
   }
 
   private static boolean isWhole(Object given) {

@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
     }
 
     private static String shortened(String text) {
-      return text.length() <= 80 ? text : text.substring(0, 79) + "…";
+      return ShortText.of(text, 80);
     }
   }
 }

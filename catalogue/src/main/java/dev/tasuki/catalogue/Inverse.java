@@ -63,9 +63,10 @@ public sealed interface Inverse {
     /** The inputs of that action, where this one ran with these. */
     public SortedMap<String, Object> inputs(SortedMap<String, Object> ran) {
       SortedMap<String, Object> inputs = new TreeMap<>();
-      constants.forEach((path, value) -> Paths.put(inputs, path, value));
+      constants.forEach((path, value) -> DottedPaths.put(inputs, path, value));
       with.forEach(
-          (path, from) -> Paths.get(ran, from).ifPresent(value -> Paths.put(inputs, path, value)));
+          (path, from) ->
+              DottedPaths.get(ran, from).ifPresent(value -> DottedPaths.put(inputs, path, value)));
       return inputs;
     }
   }

@@ -19,13 +19,13 @@ public final class Variant {
   private final SortedMap<String, String> when;
   private final Consumer<ContractBuilder<?, ?>> differences;
   private final Optional<Supplier<List<Part>>> params;
-  private final Optional<Supplier<Answer>> answer;
+  private final Optional<Supplier<VariantAnswer>> answer;
 
   private Variant(
       SortedMap<String, String> when,
       Consumer<ContractBuilder<?, ?>> differences,
       Optional<Supplier<List<Part>>> params,
-      Optional<Supplier<Answer>> answer) {
+      Optional<Supplier<VariantAnswer>> answer) {
     this.when = when;
     this.differences = differences;
     this.params = params;
@@ -87,12 +87,12 @@ public final class Variant {
     return with(contract -> contract.manual(lines));
   }
 
-  public Variant answers(Answer other) {
+  public Variant answers(VariantAnswer other) {
     return new Variant(when, differences, params, Optional.of(() -> other));
   }
 
   /** The fields of the input {@code params} and the answer, asked for once a call needs them. */
-  public Variant typed(Supplier<List<Part>> takes, Supplier<Answer> answers) {
+  public Variant typed(Supplier<List<Part>> takes, Supplier<VariantAnswer> answers) {
     return new Variant(when, differences, Optional.of(takes), Optional.of(answers));
   }
 
@@ -100,7 +100,7 @@ public final class Variant {
     return new Variant(when, differences.andThen(difference), params, answer);
   }
 
-  public Optional<Answer> answer() {
+  public Optional<VariantAnswer> answer() {
     return answer.map(Supplier::get);
   }
 

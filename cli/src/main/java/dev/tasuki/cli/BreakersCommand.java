@@ -30,7 +30,7 @@ final class BreakersCommand extends ServerCommand {
       terminal().print(text("breakers.none") + "\n");
       return ExitCode.DONE;
     }
-    Listing listing = new Listing(text("breakers.head").split("\\|", -1), terminal().color());
+    TextTable listing = new TextTable(text("breakers.head").split("\\|", -1), terminal().color());
     for (Breaker breaker : reply.value()) {
       listing.row(
           TerminalText.line(breaker.runbook()),

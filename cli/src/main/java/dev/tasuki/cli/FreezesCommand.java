@@ -37,7 +37,7 @@ final class FreezesCommand extends ServerCommand {
   }
 
   private String paused(SwitchesAnswer answer) {
-    Listing listing = new Listing(text("freezes.head").split("\\|", -1), terminal().color());
+    TextTable listing = new TextTable(text("freezes.head").split("\\|", -1), terminal().color());
     for (Pause pause : answer.paused()) {
       listing.row(
           what(pause),
@@ -50,7 +50,8 @@ final class FreezesCommand extends ServerCommand {
   }
 
   private String frozen(SwitchesAnswer answer) {
-    Listing listing = new Listing(text("freezes.calendar").split("\\|", -1), terminal().color());
+    TextTable listing =
+        new TextTable(text("freezes.calendar").split("\\|", -1), terminal().color());
     for (FreezeView freeze : answer.freezes()) {
       listing.row(
           freeze.name(),

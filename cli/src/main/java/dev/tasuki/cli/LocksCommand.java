@@ -31,7 +31,7 @@ final class LocksCommand extends ServerCommand {
       terminal().print(text("locks.none") + "\n");
       return ExitCode.DONE;
     }
-    Listing listing = new Listing(text("locks.head").split("\\|", -1), terminal().color());
+    TextTable listing = new TextTable(text("locks.head").split("\\|", -1), terminal().color());
     for (LockSummary lock : reply.value()) {
       String key = TerminalText.line(lock.key());
       lock.holder().ifPresent(run -> listing.row(row(key, text("locks.has"), run)));

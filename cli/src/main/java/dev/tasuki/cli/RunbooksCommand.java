@@ -36,7 +36,7 @@ final class RunbooksCommand extends LibraryCommand {
       terminal().print(text("runbooks.none", String.join(" ", words)) + "\n");
       return ExitCode.NO;
     }
-    Listing listing = new Listing(text("runbooks.head").split("\\|", -1), terminal().color());
+    TextTable listing = new TextTable(text("runbooks.head").split("\\|", -1), terminal().color());
     for (RunbookSummary runbook : found) {
       listing.row(
           runbook.id(), runbook.title(), runbook.category(), runbook.risk(), runbook.owner());

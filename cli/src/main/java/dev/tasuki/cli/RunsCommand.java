@@ -84,7 +84,7 @@ final class RunsCommand extends ServerCommand {
       terminal().print(text("runs.none") + "\n");
       return ExitCode.DONE;
     }
-    Listing listing = new Listing(text("runs.head").split("\\|", -1), terminal().color());
+    TextTable listing = new TextTable(text("runs.head").split("\\|", -1), terminal().color());
     for (RunSummary run : reply.value()) {
       listing.row(
           run.id(),

@@ -108,7 +108,8 @@ public final class Tasuki implements Runnable {
   /** Runs one command and gives its exit code. */
   static int run(Terminal terminal, String... arguments) {
     Messages messages = Messages.of(Tasuki.class, terminal.language());
-    CommandLine line = new CommandLine(new Tasuki(terminal), new Commands(terminal, messages));
+    CommandLine line =
+        new CommandLine(new Tasuki(terminal), new CommandFactory(terminal, messages));
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));

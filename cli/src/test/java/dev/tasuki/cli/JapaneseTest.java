@@ -78,7 +78,7 @@ class JapaneseTest {
     CommandLine line =
         new CommandLine(
             new Tasuki(terminal),
-            new Commands(terminal, Messages.of(Tasuki.class, Locale.JAPANESE)));
+            new CommandFactory(terminal, Messages.of(Tasuki.class, Locale.JAPANESE)));
     return line.setResourceBundle(ResourceBundle.getBundle("dev.tasuki.cli.help", Locale.JAPANESE));
   }
 

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
@@ -27,9 +27,9 @@ import java.util.function.Function;
 final class Binder {
   private final MappingReader yaml;
   private final Path folder;
-  private final References references;
+  private final CrossReferences references;
 
-  private Binder(MappingReader yaml, Path folder, References references) {
+  private Binder(MappingReader yaml, Path folder, CrossReferences references) {
     this.yaml = yaml;
     this.folder = folder;
     this.references = references;
@@ -37,7 +37,7 @@ final class Binder {
 
   /** Binds the whole file, whose relative paths begin at {@code folder}. */
   static <T> T file(MappingReader root, Path folder, Function<Binder, T> record) {
-    References references = new References(root.problems());
+    CrossReferences references = new CrossReferences(root.problems());
     T bound = new Binder(root, folder, references).bind(record);
     references.check();
     return bound;
@@ -166,7 +166,7 @@ final class Binder {
     return folder;
   }
 
-  References references() {
+  CrossReferences references() {
     return references;
   }
 }

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
@@ -127,7 +127,7 @@ final class PeopleReader {
 
   private Optional<Group> group(Entry entry) {
     Optional<String> name =
-        entry.name().equals(References.OWNER)
+        entry.name().equals(CrossReferences.OWNER)
             ? people.isNo(
                 entry.key(),
                 "name of a group",

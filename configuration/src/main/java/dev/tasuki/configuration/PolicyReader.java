@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.configuration.References.Kind;
+import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.TasukiConfiguration.Rule;
@@ -33,7 +33,7 @@ final class PolicyReader {
 
   private static Rule byOwner(int number, String... risks) {
     return new Rule(
-        List.of(risks), List.of(), List.of(References.OWNER), number, HOUR, HOUR, false);
+        List.of(risks), List.of(), List.of(CrossReferences.OWNER), number, HOUR, HOUR, false);
   }
 
   static Policy policy(Binder in) {
@@ -84,7 +84,7 @@ final class PolicyReader {
   }
 
   private static Kind kindOf(String who) {
-    if (who.startsWith(References.ALERT)) {
+    if (who.startsWith(CrossReferences.ALERT)) {
       return Kind.INTEGRATION;
     }
     return who.startsWith("@") ? Kind.GROUP : Kind.MEMBER;

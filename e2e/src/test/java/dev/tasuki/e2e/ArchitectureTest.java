@@ -253,6 +253,16 @@ final class ArchitectureTest {
   }
 
   @Test
+  void noClassNameExistsTwice() {
+    assertThat(
+            HOUSE.stream()
+                .filter(JavaClass::isTopLevelClass)
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !name.equals("package-info")))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void everyRoomIsNullMarked() {
     classes()
         .should(

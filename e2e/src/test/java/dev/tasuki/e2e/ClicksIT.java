@@ -9,9 +9,9 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.EphemeralMessage;
 import dev.tasuki.sandbox.slack.Signing;
-import dev.tasuki.sandbox.slack.SlackMessage;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class ClicksIT {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
     recovery.awaitQuestion(run);
-    SlackMessage question = question(sandbox, run);
+    ChannelMessage question = question(sandbox, run);
     String hanako = sandbox.person(DemoPerson.HANAKO).slackUser();
     String taro = sandbox.person(DemoPerson.TARO).slackUser();
     String jiro = sandbox.person(DemoPerson.JIRO).slackUser();
@@ -89,8 +89,8 @@ final class ClicksIT {
     recovery.assertUntouched();
   }
 
-  private static SlackMessage question(Sandbox sandbox, String run) {
-    List<SlackMessage> found = new ArrayList<>();
+  private static ChannelMessage question(Sandbox sandbox, String run) {
+    List<ChannelMessage> found = new ArrayList<>();
     Await.until(
         SOON,
         () -> {
@@ -101,7 +101,7 @@ final class ClicksIT {
     return found.getFirst();
   }
 
-  private static Optional<SlackMessage> find(Sandbox sandbox, String run) {
+  private static Optional<ChannelMessage> find(Sandbox sandbox, String run) {
     return sandbox.slack().standIn().messages().reversed().stream()
         .filter(message -> Json.write(message.blocks()).contains(run))
         .filter(message -> Json.write(message.blocks()).contains(QuestionReference.APPROVE))

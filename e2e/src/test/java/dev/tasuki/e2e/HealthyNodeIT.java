@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
-import dev.tasuki.sandbox.AlertmanagerPost;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import java.util.List;
 import java.util.TreeMap;
@@ -77,7 +77,7 @@ final class HealthyNodeIT {
     String unreachable =
         Recovery.runs(
                 sandbox.sendAlert(
-                    AlertmanagerPost.of(
+                    SampleAlert.of(
                         "KubeNodeUnreachable",
                         sandbox.clusterName(),
                         recovery.node(),

@@ -11,7 +11,7 @@ import dev.tasuki.record.Verdict;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
-import dev.tasuki.sandbox.AlertmanagerPost;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
@@ -116,7 +116,7 @@ public record Recovery(
     TreeMap<String, String> annotations = new TreeMap<>();
     annotations.put("tasuki_patience", "5s");
     annotations.put("tasuki_steady", "5s");
-    return AlertmanagerPost.nodeNotReady(sandbox.clusterName(), node, status, since, annotations);
+    return SampleAlert.nodeNotReady(sandbox.clusterName(), node, status, since, annotations);
   }
 
   /** Sends the alert; the id of the one run that it means. */

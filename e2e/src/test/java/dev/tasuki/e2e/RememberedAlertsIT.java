@@ -3,7 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.AlertmanagerPost;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
@@ -32,7 +32,7 @@ final class RememberedAlertsIT {
     for (int i = 0; i < 3; i++) {
       StarterApi.Answer answer =
           sandbox.sendAlert(
-              AlertmanagerPost.nodeNotReady(
+              SampleAlert.nodeNotReady(
                   sandbox.clusterName(),
                   "10.0.1.%d:9100".formatted(i),
                   "firing",

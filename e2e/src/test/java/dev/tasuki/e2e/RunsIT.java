@@ -7,7 +7,7 @@ import dev.tasuki.json.Json;
 import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
-import dev.tasuki.sandbox.AlertmanagerPost;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
@@ -63,7 +63,7 @@ final class RunsIT {
     assertThat(Recovery.runs(resolved)).isEmpty();
     StarterApi.Answer unknown =
         sandbox.sendAlert(
-            AlertmanagerPost.of(
+            SampleAlert.of(
                 "NobodyKnowsThis",
                 sandbox.clusterName(),
                 recovery.node(),
@@ -90,7 +90,7 @@ final class RunsIT {
         .isIn(401, 404);
     StarterApi.Answer foreign =
         sandbox.sendAlert(
-            AlertmanagerPost.nodeNotReady(
+            SampleAlert.nodeNotReady(
                 "somebody-elses-cluster",
                 recovery.node(),
                 "firing",
@@ -105,7 +105,7 @@ final class RunsIT {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     StarterApi.Answer answer =
         sandbox.sendAlert(
-            AlertmanagerPost.nodeNotReady(
+            SampleAlert.nodeNotReady(
                 sandbox.neighbourName(),
                 recovery.node(),
                 "firing",

@@ -8,8 +8,8 @@ import dev.tasuki.record.QuestionReference;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Signing;
-import dev.tasuki.sandbox.slack.SlackMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,7 @@ final class SecretsIT {
             .api()
             .get("/api/v1/runs/" + run, new DemoPerson("x", "U0X", "planted-wrong"))
             .body();
-    Optional<SlackMessage> message =
+    Optional<ChannelMessage> message =
         sandbox.slack().standIn().messages().stream()
             .filter(m -> Json.write(m.blocks()).contains(run))
             .filter(m -> Json.write(m.blocks()).contains(QuestionReference.APPROVE))

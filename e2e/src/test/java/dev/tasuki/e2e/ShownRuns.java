@@ -6,8 +6,8 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
-import dev.tasuki.sandbox.AlertmanagerPost;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
@@ -87,7 +87,7 @@ final class ShownRuns implements AutoCloseable {
     annotations.put("tasuki_patience", "5s");
     annotations.put("tasuki_steady", steady.toSeconds() + "s");
     String body =
-        AlertmanagerPost.nodeNotReady(
+        SampleAlert.nodeNotReady(
             sandbox.clusterName(), recovery.node(), "firing", recovery.since(), annotations);
     StarterApi.Answer answer =
         sandbox.sendAlert(body.replace(Json.write("Node is not ready."), Json.write(summary)));

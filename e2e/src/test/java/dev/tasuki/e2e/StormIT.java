@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.AlertmanagerPost;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
@@ -86,7 +86,7 @@ final class StormIT {
   }
 
   private static String alert(Sandbox sandbox, int number) {
-    return AlertmanagerPost.nodeNotReady(
+    return SampleAlert.nodeNotReady(
         sandbox.clusterName(),
         "node-of-storm-" + number,
         "firing",

@@ -1,6 +1,7 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,11 +62,10 @@ public record FactChange(String fact, String before, String after, Optional<Stri
    * @param most characters of each value that are shown
    */
   public String inWords(int most) {
-    String change = "was " + cut(before, most) + ", is " + cut(after, most);
-    return fact + ": " + added.map(news -> "new " + cut(news, most) + "; ").orElse("") + change;
-  }
-
-  private static String cut(String text, int most) {
-    return text.length() <= most ? text : text.substring(0, most - 1) + "…";
+    String change = "was " + ShortText.of(before, most) + ", is " + ShortText.of(after, most);
+    return fact
+        + ": "
+        + added.map(news -> "new " + ShortText.of(news, most) + "; ").orElse("")
+        + change;
   }
 }

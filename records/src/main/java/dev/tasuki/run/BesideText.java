@@ -2,6 +2,7 @@ package dev.tasuki.run;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.run.TextColumns.Cell;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,6 +98,6 @@ final class BesideText {
 
   private static String shown(Object value) {
     String text = TerminalText.line(value instanceof String string ? string : Json.write(value));
-    return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "…";
+    return ShortText.of(text, SHOWN);
   }
 }

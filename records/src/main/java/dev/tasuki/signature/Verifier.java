@@ -1,5 +1,6 @@
 package dev.tasuki.signature;
 
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Signed;
@@ -88,7 +89,7 @@ public final class Verifier {
 
   private static String shown(String id) {
     String line = id.replaceAll("[^ -~]", "?");
-    return line.length() <= 60 ? line : line.substring(0, 60) + "…";
+    return ShortText.of(line, 60);
   }
 
   private static RunbookException refused(String why) {

@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Structure;
 import java.util.HashSet;
@@ -20,32 +20,33 @@ final class AnswersRead {
   private final Set<Read> reads = new HashSet<>();
 
   /** Notes what a part of an expression reads; of a whole expression also what it passes on. */
-  void note(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (part instanceof Tree.Field field
+  void note(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Field field
         && Assignable.plain(types.of(field.of())) instanceof Structure answer) {
       reads.add(new Read(answer.name(), field.name(), step(expression, field.of())));
     }
-    if (part instanceof Tree.Items || part instanceof Tree.Entries) {
+    if (part instanceof ExpressionTree.Items || part instanceof ExpressionTree.Entries) {
       part.inside().forEach(inner -> passedOn(expression, inner));
     }
   }
 
   /** A whole answer that goes where this file does not see what is read of it. */
-  void passedOn(WrittenExpression expression, Tree tree) {
+  void passedOn(WrittenExpression expression, ExpressionTree tree) {
     if (Assignable.plain(tree.type()) instanceof Structure answer) {
       reads.add(new Read(answer.name(), ALL, step(expression, tree)));
     }
   }
 
-  private static String step(WrittenExpression expression, Tree answer) {
-    if (answer instanceof Tree.Name name && name.name().equals("result")) {
+  private static String step(WrittenExpression expression, ExpressionTree answer) {
+    if (answer instanceof ExpressionTree.Name name && name.name().equals("result")) {
       return expression.scope().reader().map(reader -> reader.spot().step().name()).orElse("");
     }
     boolean named =
-        answer instanceof Tree.Field field
-            && ((field.of() instanceof Tree.Name root && root.name().equals("steps"))
-                || (field.of() instanceof Tree.Field steps && steps.name().equals("steps")));
-    return named ? ((Tree.Field) answer).name() : "";
+        answer instanceof ExpressionTree.Field field
+            && ((field.of() instanceof ExpressionTree.Name root && root.name().equals("steps"))
+                || (field.of() instanceof ExpressionTree.Field steps
+                    && steps.name().equals("steps")));
+    return named ? ((ExpressionTree.Field) answer).name() : "";
   }
 
   /** Whether some expression may read this field of the step's answer. */

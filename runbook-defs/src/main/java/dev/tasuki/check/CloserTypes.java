@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Step;
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.outline.Spot;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Field;
@@ -121,34 +121,34 @@ final class CloserTypes {
     }
 
     /** What the step of a loop sees. */
-    Seen inside(Tree.Loop loop) {
+    Seen inside(ExpressionTree.Loop loop) {
       return with(loop.item(), item(of(loop.over()))).with(loop.gathered(), of(loop.begins()));
     }
 
     /** What the end of a loop sees. */
-    Seen after(Tree.Loop loop) {
+    Seen after(ExpressionTree.Loop loop) {
       return with(loop.gathered(), joined(of(loop.begins()), inside(loop).of(loop.step())));
     }
 
     /** The type of a part of the expression, as closely as it can be known. */
-    ValueType of(Tree tree) {
+    ValueType of(ExpressionTree tree) {
       if (!vague(tree.type())) {
         return tree.type();
       }
       return switch (tree) {
-        case Tree.Constant constant -> constant.type();
-        case Tree.Name name -> name(name);
-        case Tree.Field field -> field(field);
-        case Tree.Call call -> call(call);
-        case Tree.Items items ->
+        case ExpressionTree.Constant constant -> constant.type();
+        case ExpressionTree.Name name -> name(name);
+        case ExpressionTree.Field field -> field(field);
+        case ExpressionTree.Call call -> call(call);
+        case ExpressionTree.Items items ->
             new ValueType.Listing(
                 items.items().stream().map(this::of).reduce(CloserTypes::joined).orElse(DYN));
-        case Tree.Entries map -> map(map);
-        case Tree.Loop loop -> after(loop).of(loop.result());
+        case ExpressionTree.Entries map -> map(map);
+        case ExpressionTree.Loop loop -> after(loop).of(loop.result());
       };
     }
 
-    private ValueType name(Tree.Name name) {
+    private ValueType name(ExpressionTree.Name name) {
       ValueType local = locals.get(name.name());
       if (local != null) {
         return local;
@@ -165,7 +165,7 @@ final class CloserTypes {
       };
     }
 
-    private ValueType field(Tree.Field field) {
+    private ValueType field(ExpressionTree.Field field) {
       Optional<ValueType> written = definition(field);
       if (written.isPresent()) {
         return field.type() instanceof ValueType.Maybe ? maybe(written.get()) : written.get();
@@ -182,12 +182,13 @@ final class CloserTypes {
                     .orElse(DYN);
             default -> DYN;
           };
-      boolean open = of instanceof ValueType.Maybe || field.reading() == Tree.Reading.OPTIONAL;
+      boolean open =
+          of instanceof ValueType.Maybe || field.reading() == ExpressionTree.Reading.OPTIONAL;
       return open ? maybe(found) : found;
     }
 
     /** What a variable was set to, or a step has kept, given or answered. */
-    private Optional<ValueType> definition(Tree.Field field) {
+    private Optional<ValueType> definition(ExpressionTree.Field field) {
       if (rootOf(field).filter(locals::containsKey).isPresent()) {
         return Optional.empty();
       }
@@ -201,8 +202,8 @@ final class CloserTypes {
       return definitionOf(scope, field).flatMap(CloserTypes.this::type);
     }
 
-    private ValueType call(Tree.Call call) {
-      List<Tree> arguments = call.arguments();
+    private ValueType call(ExpressionTree.Call call) {
+      List<ExpressionTree> arguments = call.arguments();
       return switch (call.function()) {
         case "orValue" -> joined(Assignable.plain(of(arguments.getFirst())), of(arguments.get(1)));
         case "value" -> Assignable.plain(of(arguments.getFirst()));
@@ -217,10 +218,11 @@ final class CloserTypes {
     }
 
     /** Only what may be absent makes a map worth more than CEL says of it. */
-    private ValueType map(Tree.Entries map) {
+    private ValueType map(ExpressionTree.Entries map) {
       List<Field> fields = new ArrayList<>();
-      for (Tree.Entry entry : map.entries()) {
-        if (!(entry.key() instanceof Tree.Constant key && key.value() instanceof String name)) {
+      for (ExpressionTree.Entry entry : map.entries()) {
+        if (!(entry.key() instanceof ExpressionTree.Constant key
+            && key.value() instanceof String name)) {
           return map.type();
         }
         fields.add(new Field(name, entry.optional() ? DYN : of(entry.value())));
@@ -275,33 +277,33 @@ final class CloserTypes {
     };
   }
 
-  private static Optional<String> rootOf(Tree tree) {
+  private static Optional<String> rootOf(ExpressionTree tree) {
     return switch (tree) {
-      case Tree.Name name -> Optional.of(name.name());
-      case Tree.Field field -> rootOf(field.of());
+      case ExpressionTree.Name name -> Optional.of(name.name());
+      case ExpressionTree.Field field -> rootOf(field.of());
       default -> Optional.empty();
     };
   }
 
-  private static boolean isStep(Tree tree) {
-    return tree instanceof Tree.Field step
-        && step.of() instanceof Tree.Name root
+  private static boolean isStep(ExpressionTree tree) {
+    return tree instanceof ExpressionTree.Field step
+        && step.of() instanceof ExpressionTree.Name root
         && root.name().equals("steps");
   }
 
   /** An expression that gives a value its name, and where it stands. */
   private record Definition(Expression value, Scope scope) {
-    Optional<Tree> tree() {
+    Optional<ExpressionTree> tree() {
       return scope.over(value.text()).check(value.text()).tree();
     }
   }
 
   /** Of a variable, of what a step keeps, or of an output of a block. */
-  private Optional<Definition> definitionOf(Scope scope, Tree tree) {
-    if (!(tree instanceof Tree.Field field)) {
+  private Optional<Definition> definitionOf(Scope scope, ExpressionTree tree) {
+    if (!(tree instanceof ExpressionTree.Field field)) {
       return Optional.empty();
     }
-    if (field.of() instanceof Tree.Name root && root.name().equals("vars")) {
+    if (field.of() instanceof ExpressionTree.Name root && root.name().equals("vars")) {
       return program
           .names()
           .variable(field.name(), scope.frame())
@@ -311,13 +313,13 @@ final class CloserTypes {
                       ? given(set.values(), field.name(), program.scopes().of(spot))
                       : Optional.empty());
     }
-    if (field.of() instanceof Tree.Name root && root.name().equals("result")) {
+    if (field.of() instanceof ExpressionTree.Name root && root.name().equals("result")) {
       // Where something is kept, conditions see that; what is kept sees the whole answer.
       return root.type() instanceof Structure kept && kept.name().startsWith(Outputs.OUTPUT)
           ? scope.reader().flatMap(reader -> ofStep(reader.spot(), field.name()))
           : Optional.empty();
     }
-    return field.of() instanceof Tree.Field step && isStep(step)
+    return field.of() instanceof ExpressionTree.Field step && isStep(step)
         ? program
             .names()
             .step(step.name(), scope.frame())
@@ -359,7 +361,7 @@ final class CloserTypes {
   }
 
   /** The expression that gives this value its name, if one does, with its own types. */
-  Optional<Tree> writtenAs(Seen types, Tree tree) {
+  Optional<ExpressionTree> writtenAs(Seen types, ExpressionTree tree) {
     return definitionOf(types.scope, tree).flatMap(Definition::tree);
   }
 }

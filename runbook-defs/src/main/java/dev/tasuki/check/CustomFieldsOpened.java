@@ -1,7 +1,7 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
-import dev.tasuki.expression.Tree.Reading;
+import dev.tasuki.expression.ExpressionTree;
+import dev.tasuki.expression.ExpressionTree.Reading;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.ValueType;
 import java.util.Optional;
@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 final class CustomFieldsOpened implements ExpressionRule {
   @Override
-  public void check(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (part instanceof Tree.Field field && field.reading() != Reading.OPTIONAL) {
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Field field && field.reading() != Reading.OPTIONAL) {
       unsure(field, types)
           .filter(unsure -> unsure.reading() == Reading.PLAIN)
           .filter(unsure -> !expression.asksFor(unsure))
@@ -29,9 +29,10 @@ final class CustomFieldsOpened implements ExpressionRule {
   }
 
   /** The innermost field of the path that may not be there. */
-  private static Optional<Tree.Field> unsure(Tree.Field field, CloserTypes.Seen types) {
-    if (field.of() instanceof Tree.Field inner) {
-      Optional<Tree.Field> before = unsure(inner, types);
+  private static Optional<ExpressionTree.Field> unsure(
+      ExpressionTree.Field field, CloserTypes.Seen types) {
+    if (field.of() instanceof ExpressionTree.Field inner) {
+      Optional<ExpressionTree.Field> before = unsure(inner, types);
       if (before.isPresent()) {
         return before;
       }
@@ -44,8 +45,8 @@ final class CustomFieldsOpened implements ExpressionRule {
   }
 
   /** The path with {@code .?} from the unsure field on. */
-  private static String opened(Tree tree, Tree.Field from) {
-    if (tree instanceof Tree.Field field) {
+  private static String opened(ExpressionTree tree, ExpressionTree.Field from) {
+    if (tree instanceof ExpressionTree.Field field) {
       boolean sure = !field.any(part -> part.equals(from));
       return opened(field.of(), from) + (sure ? "." : ".?") + field.name();
     }

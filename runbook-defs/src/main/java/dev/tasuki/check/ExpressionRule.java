@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 
 /**
  * One thing that must be true of every expression that compiles. What compiles and is not meant so
@@ -14,5 +14,5 @@ interface ExpressionRule {
    * @param part of the expression; each is looked at, the outer ones first
    * @param types of it and of what is in it
    */
-  void check(WrittenExpression expression, Tree part, CloserTypes.Seen types);
+  void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types);
 }

@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.ValueType;
 import java.util.List;
@@ -18,11 +18,11 @@ final class FractionsKept implements ExpressionRule {
   private static final int DEEPEST = 10;
 
   @Override
-  public void check(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (!(part instanceof Tree.Call call)) {
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (!(part instanceof ExpressionTree.Call call)) {
       return;
     }
-    List<Tree> arguments = call.arguments();
+    List<ExpressionTree> arguments = call.arguments();
     if (COMPARISONS.contains(call.function())) {
       for (int i = 0; i < 2; i++) {
         if (types.of(arguments.get(1 - i)) instanceof ValueType.Real) {
@@ -41,20 +41,20 @@ final class FractionsKept implements ExpressionRule {
   }
 
   /** {@code a / 5 * 5} is meant: the next lower multiple. */
-  private static boolean roundsDown(Tree division, Tree factor) {
-    return division instanceof Tree.Call call
+  private static boolean roundsDown(ExpressionTree division, ExpressionTree factor) {
+    return division instanceof ExpressionTree.Call call
         && call.function().equals("_/_")
         && same(call.arguments().get(1), factor);
   }
 
-  private static boolean same(Tree one, Tree other) {
-    return (one instanceof Tree.Constant a && other instanceof Tree.Constant b)
+  private static boolean same(ExpressionTree one, ExpressionTree other) {
+    return (one instanceof ExpressionTree.Constant a && other instanceof ExpressionTree.Constant b)
         ? a.value().equals(b.value())
         : one.path().isPresent() && one.path().equals(other.path());
   }
 
   private static void lost(
-      WrittenExpression expression, CloserTypes.Seen types, Tree operand, String then) {
+      WrittenExpression expression, CloserTypes.Seen types, ExpressionTree operand, String then) {
     division(expression, types, operand, 0)
         .ifPresent(
             at ->
@@ -69,13 +69,13 @@ final class FractionsKept implements ExpressionRule {
   }
 
   /** The part of this expression whose value is a fraction that was cut off. */
-  private static Optional<Tree> division(
-      WrittenExpression expression, CloserTypes.Seen types, Tree tree, int depth) {
+  private static Optional<ExpressionTree> division(
+      WrittenExpression expression, CloserTypes.Seen types, ExpressionTree tree, int depth) {
     if (depth > DEEPEST || !(tree.type() instanceof ValueType.Int)) {
       return Optional.empty();
     }
-    if (tree instanceof Tree.Call call) {
-      List<Tree> parts =
+    if (tree instanceof ExpressionTree.Call call) {
+      List<ExpressionTree> parts =
           switch (call.function()) {
             case "_/_" -> List.of();
             case "_?_:_" -> call.arguments().subList(1, 3);

@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.ValueType;
 import java.util.Set;
@@ -25,8 +25,8 @@ final class OptionalsOpened implements ExpressionRule {
           "type");
 
   @Override
-  public void check(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (part instanceof Tree.Call call && !TAKE.contains(call.function())) {
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Call call && !TAKE.contains(call.function())) {
       call.arguments().forEach(argument -> opened(expression, argument, types));
       if (call.function().equals("join")) {
         joined(expression, call.arguments().getFirst(), types);
@@ -35,7 +35,8 @@ final class OptionalsOpened implements ExpressionRule {
   }
 
   /** A list with text and optionals in it is no list of text. */
-  private static void joined(WrittenExpression expression, Tree list, CloserTypes.Seen types) {
+  private static void joined(
+      WrittenExpression expression, ExpressionTree list, CloserTypes.Seen types) {
     if (CloserTypes.vague(list.type())
         && types.of(list) instanceof ValueType.Listing items
         && items.of() instanceof ValueType.Maybe) {
@@ -48,7 +49,7 @@ final class OptionalsOpened implements ExpressionRule {
   }
 
   /** Of a part whose value itself is needed. */
-  static void opened(WrittenExpression expression, Tree tree, CloserTypes.Seen types) {
+  static void opened(WrittenExpression expression, ExpressionTree tree, CloserTypes.Seen types) {
     // Where CEL sees it too, it has said so.
     if (tree.type() instanceof ValueType.Maybe || !(types.of(tree) instanceof ValueType.Maybe)) {
       return;

@@ -3,6 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.ParameterType;
 import dev.tasuki.expression.TemplateText;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
@@ -53,7 +54,7 @@ final class ParameterValue {
 
   private static String shown(YamlNode value) {
     String text = String.valueOf(YamlNode.toJson(value));
-    return text.length() > 80 ? text.substring(0, 79) + "…" : text;
+    return ShortText.of(text, 80);
   }
 
   private static boolean isTemplate(YamlNode value) {

@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.ValueType;
 import java.util.Map;
@@ -32,12 +32,12 @@ final class TextComparedAsText implements ExpressionRule {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
   @Override
-  public void check(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (part instanceof Tree.Call call
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Call call
         && call.arguments().size() == 2
         && SIGNS.containsKey(call.function())) {
-      Tree left = call.arguments().getFirst();
-      Tree right = call.arguments().get(1);
+      ExpressionTree left = call.arguments().getFirst();
+      ExpressionTree right = call.arguments().get(1);
       if (ORDER.contains(call.function()) && (isNumber(left) || isNumber(right))) {
         expression.warning(
             RunbookError.EXPRESSION_INVALID,
@@ -55,14 +55,18 @@ final class TextComparedAsText implements ExpressionRule {
   }
 
   /** Text with nothing but a number in it. */
-  private static boolean isNumber(Tree tree) {
-    return tree instanceof Tree.Constant constant
+  private static boolean isNumber(ExpressionTree tree) {
+    return tree instanceof ExpressionTree.Constant constant
         && constant.value() instanceof String text
         && NUMBER.matcher(text).matches();
   }
 
   private static void check(
-      WrittenExpression expression, Tree.Call call, Tree text, Tree other, ValueType type) {
+      WrittenExpression expression,
+      ExpressionTree.Call call,
+      ExpressionTree text,
+      ExpressionTree other,
+      ValueType type) {
     Optional<String> conversion = conversion(type, call.function());
     if (conversion.isEmpty()) {
       return;
@@ -89,13 +93,13 @@ final class TextComparedAsText implements ExpressionRule {
   }
 
   /** The name in it, if it is no name itself. */
-  private static String path(Tree text) {
+  private static String path(ExpressionTree text) {
     return text.path()
         .or(() -> text.inside().stream().map(TextComparedAsText::path).findFirst())
         .orElse("…");
   }
 
-  private static String effect(WrittenExpression expression, Tree.Call call) {
+  private static String effect(WrittenExpression expression, ExpressionTree.Call call) {
     String never =
         switch (call.function()) {
           case "_!=_" -> "always holds";
@@ -130,13 +134,17 @@ final class TextComparedAsText implements ExpressionRule {
   }
 
   private static String hint(
-      Tree.Call call, Tree text, Tree other, ValueType type, String conversion) {
+      ExpressionTree.Call call,
+      ExpressionTree text,
+      ExpressionTree other,
+      ValueType type,
+      String conversion) {
     String path = text.path().orElse("…");
     if (type instanceof ValueType.Bool) {
       return "compare it with text: %s == \"true\"".formatted(path);
     }
     String converted = "%s(%s)".formatted(conversion, path);
-    if (other instanceof Tree.Constant constant) {
+    if (other instanceof ExpressionTree.Constant constant) {
       String value =
           conversion.equals("double") && constant.value() instanceof Long
               ? constant.value() + ".0"

@@ -6,7 +6,7 @@ import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.outline.Spot;
 import dev.tasuki.record.Mode;
 import dev.tasuki.type.ValueType;
@@ -58,18 +58,18 @@ final class Vocabulary {
   }
 
   /** The words; empty if it can be any text, or is none. */
-  List<String> of(Scope scope, Tree tree, CloserTypes.Seen types) {
-    if (!(tree instanceof Tree.Field field)) {
+  List<String> of(Scope scope, ExpressionTree tree, CloserTypes.Seen types) {
+    if (!(tree instanceof ExpressionTree.Field field)) {
       return List.of();
     }
-    if (field.of() instanceof Tree.Name root) {
+    if (field.of() instanceof ExpressionTree.Name root) {
       Optional<List<String>> known = ofRoot(scope, root.name(), field.name());
       if (known.isPresent()) {
         return known.get();
       }
     }
-    if (field.of() instanceof Tree.Field step
-        && step.of() instanceof Tree.Name root
+    if (field.of() instanceof ExpressionTree.Field step
+        && step.of() instanceof ExpressionTree.Name root
         && root.name().equals("steps")) {
       List<String> known = ofStep(scope, step.name(), field.name());
       if (!known.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
@@ -11,10 +11,10 @@ final class WordsExist implements ExpressionRule {
   private static final Set<String> COMPARISONS = Set.of("_==_", "_!=_", "@in");
 
   @Override
-  public void check(WrittenExpression expression, Tree part, CloserTypes.Seen types) {
-    if (part instanceof Tree.Call call && COMPARISONS.contains(call.function())) {
-      Tree left = call.arguments().getFirst();
-      Tree right = call.arguments().get(1);
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Call call && COMPARISONS.contains(call.function())) {
+      ExpressionTree left = call.arguments().getFirst();
+      ExpressionTree right = call.arguments().get(1);
       compared(expression, left, right, types);
       if (!call.function().equals("@in")) {
         compared(expression, right, left, types);
@@ -23,15 +23,19 @@ final class WordsExist implements ExpressionRule {
   }
 
   private static void compared(
-      WrittenExpression expression, Tree value, Tree with, CloserTypes.Seen types) {
-    List<Tree> written = with instanceof Tree.Items items ? items.items() : List.of(with);
-    if (written.stream().noneMatch(Tree.Constant.class::isInstance)) {
+      WrittenExpression expression,
+      ExpressionTree value,
+      ExpressionTree with,
+      CloserTypes.Seen types) {
+    List<ExpressionTree> written =
+        with instanceof ExpressionTree.Items items ? items.items() : List.of(with);
+    if (written.stream().noneMatch(ExpressionTree.Constant.class::isInstance)) {
       return;
     }
     List<String> words = expression.subject().words().of(expression.scope(), value, types);
-    for (Tree one : written) {
+    for (ExpressionTree one : written) {
       if (!words.isEmpty()
-          && one instanceof Tree.Constant constant
+          && one instanceof ExpressionTree.Constant constant
           && constant.value() instanceof String word
           && !word.isEmpty()
           && !words.contains(word)) {

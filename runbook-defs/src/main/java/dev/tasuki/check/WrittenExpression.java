@@ -1,6 +1,6 @@
 package dev.tasuki.check;
 
-import dev.tasuki.expression.Tree;
+import dev.tasuki.expression.ExpressionTree;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.YamlNode.Scalar;
@@ -56,7 +56,7 @@ final class WrittenExpression {
    *
    * @param used whether its value itself is needed, as text or to decide something
    */
-  void check(Tree tree, boolean used) {
+  void check(ExpressionTree tree, boolean used) {
     if (used) {
       OptionalsOpened.opened(this, tree, types());
     }
@@ -65,27 +65,28 @@ final class WrittenExpression {
     check(tree, types());
   }
 
-  private void asked(Tree part) {
-    if (part instanceof Tree.Field field && field.reading() == Tree.Reading.ASKED) {
+  private void asked(ExpressionTree part) {
+    if (part instanceof ExpressionTree.Field field
+        && field.reading() == ExpressionTree.Reading.ASKED) {
       field.path().ifPresent(asked::add);
     }
-    if (part instanceof Tree.Call call
+    if (part instanceof ExpressionTree.Call call
         && call.function().equals("@in")
-        && call.arguments().getFirst() instanceof Tree.Constant name) {
+        && call.arguments().getFirst() instanceof ExpressionTree.Constant name) {
       call.arguments().get(1).path().ifPresent(path -> asked.add(path + "." + name.value()));
     }
     part.inside().forEach(this::asked);
   }
 
   /** Whether the expression looks whether this field is there, by {@code has} or {@code in}. */
-  boolean asksFor(Tree.Field field) {
+  boolean asksFor(ExpressionTree.Field field) {
     return field.path().filter(asked::contains).isPresent();
   }
 
-  private void check(Tree part, CloserTypes.Seen types) {
+  private void check(ExpressionTree part, CloserTypes.Seen types) {
     RULES.forEach(rule -> rule.check(this, part, types));
     subject.answersRead().note(this, part, types);
-    if (part instanceof Tree.Loop loop) {
+    if (part instanceof ExpressionTree.Loop loop) {
       check(loop.over(), types);
       check(loop.begins(), types);
       check(loop.step(), types.inside(loop));
@@ -96,18 +97,19 @@ final class WrittenExpression {
   }
 
   /** A warning about a part; one for each place. */
-  void warning(RunbookError code, Tree part, String message, String hint) {
+  void warning(RunbookError code, ExpressionTree part, String message, String hint) {
     int from = part.offset();
     int length = 1;
-    if (part instanceof Tree.Field field) {
+    if (part instanceof ExpressionTree.Field field) {
       // CEL names the place of the dot.
       from = Math.max(from, text.indexOf(field.name(), from));
       length = field.name().length();
-    } else if (part instanceof Tree.Constant constant && constant.value() instanceof String word) {
+    } else if (part instanceof ExpressionTree.Constant constant
+        && constant.value() instanceof String word) {
       length = word.length() + 2;
-    } else if (part instanceof Tree.Call call && call.function().equals("@in")) {
+    } else if (part instanceof ExpressionTree.Call call && call.function().equals("@in")) {
       length = 2;
-    } else if (part instanceof Tree.Call call && call.function().matches("_[^_]+_")) {
+    } else if (part instanceof ExpressionTree.Call call && call.function().matches("_[^_]+_")) {
       length = call.function().length() - 2;
     }
     if (told.add(from)) {

@@ -9,6 +9,7 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Template;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.type.Values;
@@ -210,7 +211,7 @@ public final class Expressions {
 
   private static RunbookException invalid(
       String text, String complaint, @Nullable Throwable cause) {
-    String shown = text.length() > 200 ? text.substring(0, 200) + "…" : text;
+    String shown = ShortText.of(text, 201);
     String message = "the expression \"" + shown + "\" has no value: " + complaint;
     return cause == null
         ? new RunbookException(RunbookError.EXPRESSION_INVALID, message)

@@ -6,18 +6,18 @@ import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.CelCall;
 import dev.cel.common.ast.CelExpr.CelComprehension;
 import dev.cel.common.types.CelType;
-import dev.tasuki.expression.Tree.Constant;
-import dev.tasuki.expression.Tree.Entry;
-import dev.tasuki.expression.Tree.Field;
-import dev.tasuki.expression.Tree.Name;
-import dev.tasuki.expression.Tree.Reading;
+import dev.tasuki.expression.ExpressionTree.Constant;
+import dev.tasuki.expression.ExpressionTree.Entry;
+import dev.tasuki.expression.ExpressionTree.Field;
+import dev.tasuki.expression.ExpressionTree.Name;
+import dev.tasuki.expression.ExpressionTree.Reading;
 import dev.tasuki.type.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Makes a {@link Tree} of CEL's own. */
+/** Makes a {@link ExpressionTree} of CEL's own. */
 final class TreeReader {
   /** Deeper ones are machine-made; rules that only warn may leave them out. */
   private static final int DEEPEST = 200;
@@ -39,7 +39,7 @@ final class TreeReader {
   }
 
   /** The tree of a checked expression; empty if it is nested too deeply. */
-  static Optional<Tree> read(
+  static Optional<ExpressionTree> read(
       String text, CelAbstractSyntaxTree checked, Function<CelType, ValueType> types) {
     try {
       return Optional.of(new TreeReader(text, checked, types).tree(checked.getExpr(), 0));
@@ -48,7 +48,7 @@ final class TreeReader {
     }
   }
 
-  private Tree tree(CelExpr expression, int depth) throws TooDeep {
+  private ExpressionTree tree(CelExpr expression, int depth) throws TooDeep {
     if (depth > DEEPEST) {
       throw new TooDeep();
     }
@@ -66,7 +66,7 @@ final class TreeReader {
               expression.select().field(),
               expression.select().testOnly() ? Reading.ASKED : Reading.PLAIN);
       case CALL -> call(expression.call(), at, type, depth);
-      case LIST -> new Tree.Items(at, type, trees(expression.list().elements(), depth));
+      case LIST -> new ExpressionTree.Items(at, type, trees(expression.list().elements(), depth));
       case MAP -> {
         List<Entry> entries = new ArrayList<>();
         for (CelExpr.CelMap.Entry entry : expression.map().entries()) {
@@ -76,22 +76,22 @@ final class TreeReader {
                   tree(entry.value(), depth + 1),
                   entry.optionalEntry()));
         }
-        yield new Tree.Entries(at, type, entries);
+        yield new ExpressionTree.Entries(at, type, entries);
       }
       case COMPREHENSION -> loop(expression.comprehension(), at, type, depth);
-      case STRUCT, NOT_SET -> new Tree.Items(at, type, List.of());
+      case STRUCT, NOT_SET -> new ExpressionTree.Items(at, type, List.of());
     };
   }
 
-  private List<Tree> trees(List<CelExpr> expressions, int depth) throws TooDeep {
-    List<Tree> trees = new ArrayList<>();
+  private List<ExpressionTree> trees(List<CelExpr> expressions, int depth) throws TooDeep {
+    List<ExpressionTree> trees = new ArrayList<>();
     for (CelExpr expression : expressions) {
       trees.add(tree(expression, depth + 1));
     }
     return trees;
   }
 
-  private Tree call(CelCall call, int at, ValueType type, int depth) throws TooDeep {
+  private ExpressionTree call(CelCall call, int at, ValueType type, int depth) throws TooDeep {
     List<CelExpr> arguments = new ArrayList<>();
     call.target().ifPresent(arguments::add);
     arguments.addAll(call.args());
@@ -106,11 +106,12 @@ final class TreeReader {
           field.get(),
           plain ? Reading.PLAIN : Reading.OPTIONAL);
     }
-    return new Tree.Call(at, type, call.function(), trees(arguments, depth));
+    return new ExpressionTree.Call(at, type, call.function(), trees(arguments, depth));
   }
 
-  private Tree loop(CelComprehension loop, int at, ValueType type, int depth) throws TooDeep {
-    return new Tree.Loop(
+  private ExpressionTree loop(CelComprehension loop, int at, ValueType type, int depth)
+      throws TooDeep {
+    return new ExpressionTree.Loop(
         at,
         type,
         loop.iterVar(),

@@ -73,7 +73,10 @@ public final class TypedExpressions {
    * @param tree what was checked; absent if there are complaints
    */
   public record Result(
-      ValueType type, List<Complaint> complaints, OptionalInt secretAt, Optional<Tree> tree) {
+      ValueType type,
+      List<Complaint> complaints,
+      OptionalInt secretAt,
+      Optional<ExpressionTree> tree) {
     public Result {
       complaints = List.copyOf(complaints);
     }

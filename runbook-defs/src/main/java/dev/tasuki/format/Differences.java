@@ -1,6 +1,7 @@
 package dev.tasuki.format;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -152,6 +153,6 @@ public final class Differences {
 
   private static String shown(Object value) {
     String text = value instanceof String word ? "\"" + word + "\"" : Json.write(value);
-    return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+    return ShortText.of(text, LONGEST);
   }
 }

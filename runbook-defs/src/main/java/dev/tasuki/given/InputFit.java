@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.InputLimits;
 import dev.tasuki.catalogue.InputLimits.LimitKind;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.type.MomentText;
 import dev.tasuki.type.ValueType;
@@ -106,6 +107,6 @@ final class InputFit {
 
   static String shown(Object value) {
     String text = value instanceof String plain ? VisibleText.of(plain) : Json.write(value);
-    return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";
+    return ShortText.of(text, SHOWN);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Signed;
@@ -187,7 +188,7 @@ public final class BundleFile {
 
   static String shown(String text) {
     String line = text.replaceAll("[^ -~]", "?");
-    return line.length() <= SHOWN ? line : line.substring(0, SHOWN) + "…";
+    return ShortText.of(line, SHOWN);
   }
 
   static RunbookException refused(String why) {

@@ -2,6 +2,7 @@ package dev.tasuki.parameter;
 
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.type.Values;
 import dev.tasuki.type.VisibleText;
@@ -115,7 +116,7 @@ public final class ParameterValues {
 
   private static String shown(String given) {
     String text = VisibleText.of(given);
-    return text.length() > LONGEST_SHOWN ? text.substring(0, LONGEST_SHOWN) + "…" : text;
+    return ShortText.of(text, LONGEST_SHOWN);
   }
 
   /**

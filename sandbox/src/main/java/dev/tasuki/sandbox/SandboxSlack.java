@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox;
 
 import dev.tasuki.record.QuestionReference;
-import dev.tasuki.sandbox.slack.SlackMessage;
+import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.sandbox.slack.SlackUser;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class SandboxSlack implements AutoCloseable {
    * @return false when the channel shows no such button yet, or the starter did not take the click
    */
   public boolean approve(DemoPerson person) {
-    for (SlackMessage message : standIn.messages().reversed()) {
+    for (ChannelMessage message : standIn.messages().reversed()) {
       Optional<String> action = approveButton(message.blocks());
       if (action.isPresent()) {
         try {

@@ -98,7 +98,7 @@ class SandboxIT {
 
   private static void askAboutAnIllNode(Sandbox sandbox) {
     String alert =
-        AlertmanagerPost.nodeNotReady(
+        SampleAlert.nodeNotReady(
             sandbox.clusterName(),
             sandbox.makeNodeIll(),
             "firing",

@@ -7,7 +7,7 @@ import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
-import dev.tasuki.starter.slack.Signatures;
+import dev.tasuki.starter.slack.SlackSigning;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -73,7 +73,7 @@ class SlackRoutesTest {
     TasukiConfiguration at = configuration();
     try (StarterServer server = start(at, Map.of("BOT", "xoxb", "SIGNING", SECRET))) {
       assertThat(server.port()).isEqualTo(at.starter().port());
-      Optional<String> signature = Optional.of(Signatures.of(SECRET, StarterFixture.NOW, HELP));
+      Optional<String> signature = Optional.of(SlackSigning.of(SECRET, StarterFixture.NOW, HELP));
 
       HttpResponse<String> answered = post(at, "/slack/commands", HELP, signature);
       assertThat(answered.statusCode()).isEqualTo(200);

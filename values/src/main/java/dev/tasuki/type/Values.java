@@ -1,6 +1,7 @@
 package dev.tasuki.type;
 
 import com.google.common.primitives.UnsignedLong;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.math.BigDecimal;
@@ -214,6 +215,6 @@ public final class Values {
   }
 
   private static String bounded(String text) {
-    return text.length() > 100 ? text.substring(0, 100) + "…" : text;
+    return ShortText.of(text, 101);
   }
 }

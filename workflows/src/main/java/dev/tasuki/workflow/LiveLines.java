@@ -1,6 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.LiveLine;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
@@ -21,8 +22,7 @@ final class LiveLines {
 
   /** A line replaces the earlier one of its step. */
   void add(LiveLine said) {
-    String line =
-        said.line().length() <= LONGEST ? said.line() : said.line().substring(0, LONGEST) + "…";
+    String line = ShortText.of(said.line(), LONGEST);
     if (lines.containsKey(said.step()) || lines.size() < MOST) {
       news |= !line.equals(lines.put(said.step(), line));
     }

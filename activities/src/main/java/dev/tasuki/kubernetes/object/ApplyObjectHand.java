@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Input;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -132,7 +132,7 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
     plan.takenOver().forEach(taken -> effects.add("takes over " + taken));
     if (plan.found().isEmpty()) {
       effects.add("makes " + what);
-      return Effects.of(effects, Differences.of(plan.manifest()));
+      return Effects.of(effects, ObjectDifferences.of(plan.manifest()));
     }
     if (plan.found().get().getMetadata().getDeletionTimestamp() != null) {
       effects.add(what + " is being deleted already");
@@ -183,7 +183,7 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
       then = object.rehearseApply(manifest, true);
     }
     List<String> fields =
-        found.isPresent() ? Differences.between(found.get(), then) : List.of(CREATES);
+        found.isPresent() ? ObjectDifferences.between(found.get(), then) : List.of(CREATES);
     return new Plan(object, found, manifest, fields, fields.isEmpty() ? List.of() : taken);
   }
 

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.kubernetes.DeleteObject;
 import dev.tasuki.catalogue.kubernetes.DeleteObject.Input;
 import dev.tasuki.catalogue.kubernetes.DeleteObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -158,7 +158,7 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
     return object.getMetadata().getFinalizers().stream()
         .sorted()
         .limit(20)
-        .map(name -> Differences.plain(name, 200))
+        .map(name -> ObjectDifferences.plain(name, 200))
         .toList();
   }
 

@@ -11,8 +11,8 @@ import dev.tasuki.catalogue.kubernetes.object.CustomObject;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.read.ApiPaths;
 import dev.tasuki.kubernetes.read.ObjectReads;
-import dev.tasuki.kubernetes.read.Paths;
 import dev.tasuki.kubernetes.view.FlatObjects;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -49,7 +49,7 @@ public record ListObjectsHand(KubernetesClients clients) implements ReadingHand<
       KubernetesClient client, Kind kind, ObjectReads.Wanted wanted, Input input) {
     return new ObjectReads(client)
         .list(
-            Paths.definition(kind),
+            ApiPaths.definition(kind),
             wanted,
             object -> FlatObjects.of(client, kind, object, input.labelKeys()::contains));
   }
@@ -60,7 +60,7 @@ public record ListObjectsHand(KubernetesClients clients) implements ReadingHand<
     AtomicLong kept = new AtomicLong();
     return new ObjectReads(client)
         .list(
-            Paths.definition(client, input.apiVersion(), input.kind()),
+            ApiPaths.definition(client, input.apiVersion(), input.kind()),
             wanted,
             object -> {
               CustomObject custom = FlatObjects.custom(input.apiVersion(), input.kind(), object);

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
-import dev.tasuki.kubernetes.read.Paths;
+import dev.tasuki.kubernetes.read.ApiPaths;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,7 +56,7 @@ public record ObjectPlace(String apiVersion, String kind, String namespace, Stri
    *     INPUT_INVALID} when it stands in a namespace and none is given, or the other way round
    */
   ResourceDefinitionContext definition(KubernetesClient client) {
-    ResourceDefinitionContext found = Paths.definition(client, apiVersion, kind);
+    ResourceDefinitionContext found = ApiPaths.definition(client, apiVersion, kind);
     if (found.isNamespaceScoped() && namespace.isEmpty()) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
@@ -73,7 +73,7 @@ public record ObjectPlace(String apiVersion, String kind, String namespace, Stri
   }
 
   String path(KubernetesClient client) {
-    return Paths.collection(definition(client), namespace) + "/" + name;
+    return ApiPaths.collection(definition(client), namespace) + "/" + name;
   }
 
   /** As people name it: {@code Deployment "shop/api"}. */

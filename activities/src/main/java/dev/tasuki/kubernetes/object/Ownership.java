@@ -1,6 +1,6 @@
 package dev.tasuki.kubernetes.object;
 
-import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.ObjectDifferences;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -49,7 +49,7 @@ record Ownership(String field, String manager) {
     String field = Objects.requireNonNullElse(cause.getField(), "");
     Matcher manager = MANAGER.matcher(Objects.requireNonNullElse(cause.getMessage(), ""));
     return new Ownership(
-        Differences.plain(field.startsWith(".") ? field.substring(1) : field, 160),
-        Differences.plain(manager.find() ? manager.group(1) : "another manager", 128));
+        ObjectDifferences.plain(field.startsWith(".") ? field.substring(1) : field, 160),
+        ObjectDifferences.plain(manager.find() ? manager.group(1) : "another manager", 128));
   }
 }

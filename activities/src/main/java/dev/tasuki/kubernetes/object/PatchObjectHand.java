@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -93,6 +93,6 @@ public record PatchObjectHand(KubernetesClients clients) implements ObjectHand<I
         input.subresource().isEmpty() ? found : object.get(input.subresource());
     GenericKubernetesResource then =
         object.rehearseMerge(found, input.patch(), input.subresource());
-    return new Plan(object, found, Differences.between(before, then));
+    return new Plan(object, found, ObjectDifferences.between(before, then));
   }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.RequestTimes;
-import dev.tasuki.kubernetes.view.Differences;
+import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Status;
@@ -115,7 +115,7 @@ final class ApiCalls {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           "what the API server sent is deeper or longer than can be read: "
-              + Differences.plain(e.getOriginalMessage(), 200),
+              + ObjectDifferences.plain(e.getOriginalMessage(), 200),
           e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -138,6 +138,6 @@ final class ApiCalls {
     } catch (JsonProcessingException e) {
       // What stands between us and the API server answers in its own words.
     }
-    return new KubernetesClientException(Differences.plain(text, 200), code, new Status());
+    return new KubernetesClientException(ObjectDifferences.plain(text, 200), code, new Status());
   }
 }

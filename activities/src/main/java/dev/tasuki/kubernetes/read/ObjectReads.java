@@ -51,7 +51,7 @@ public final class ObjectReads {
    */
   public <T> List<T> list(
       ResourceDefinitionContext of, Wanted wanted, Function<ObjectNode, T> keep) {
-    String path = Paths.collection(of, wanted.namespace());
+    String path = ApiPaths.collection(of, wanted.namespace());
     return Chunks.all(wanted.most(), () -> new Pages<>(path, wanted, keep));
   }
 
@@ -139,7 +139,7 @@ public final class ObjectReads {
       return Optional.of(
           ApiCalls.get(
               client,
-              Paths.collection(of, namespace) + "/" + name,
+              ApiPaths.collection(of, namespace) + "/" + name,
               body -> Json.mapper().readValue(body, ObjectNode.class)));
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {

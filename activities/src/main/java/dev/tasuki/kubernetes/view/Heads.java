@@ -1,6 +1,7 @@
 package dev.tasuki.kubernetes.view;
 
 import dev.tasuki.catalogue.kubernetes.object.ObjectHead;
+import dev.tasuki.message.ShortText;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -56,7 +57,7 @@ public final class Heads {
     if (value == null) {
       return "";
     }
-    return value.length() <= most ? value : value.substring(0, most - 1) + "…";
+    return ShortText.of(value, most);
   }
 
   /** 0 for none. */

@@ -1,6 +1,7 @@
 package dev.tasuki.kubernetes.view;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +29,7 @@ public final class Shown {
 
   /** At most 200 characters of it. */
   public static String text(String text) {
-    return text.length() <= TEXT ? text : text.substring(0, TEXT - 1) + "…";
+    return ShortText.of(text, TEXT);
   }
 
   /**
@@ -51,7 +52,7 @@ public final class Shown {
     return length <= TEXT
         ? ascii.toString()
         : ascii
-            .append("… (%d characters, #%s)".formatted(length, Differences.checksum(text, 8)))
+            .append("… (%d characters, #%s)".formatted(length, ObjectDifferences.checksum(text, 8)))
             .toString();
   }
 

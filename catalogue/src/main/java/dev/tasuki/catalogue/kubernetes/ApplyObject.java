@@ -43,7 +43,9 @@ public final class ApplyObject {
           .rbac("*", "*", "get", "create", "patch")
           .approvalRestsOn(UID, FIELDS, TAKEN_OVER)
           .manual("kubectl apply --server-side --field-manager=tasuki -f MANIFEST")
-          .variants(Variants.of("kind", Kinds.changes("apply")).orElse(Kinds.customChange("apply")))
+          .variants(
+              Variants.of("kind", KindVariants.changes("apply"))
+                  .orElse(KindVariants.customChange("apply")))
           .build();
 
   private ApplyObject() {}

@@ -42,7 +42,8 @@ public final class DeleteObject {
           .approvalRestsOn(UID, FINALIZERS)
           .manual("kubectl delete ${input.kind} ${input.name} --namespace=${input.namespace}")
           .variants(
-              Variants.of("kind", Kinds.changes("delete")).orElse(Kinds.customChange("delete")))
+              Variants.of("kind", KindVariants.changes("delete"))
+                  .orElse(KindVariants.customChange("delete")))
           .build();
 
   private DeleteObject() {}

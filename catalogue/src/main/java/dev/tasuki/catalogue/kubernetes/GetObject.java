@@ -20,7 +20,9 @@ public final class GetObject {
           .onCluster()
           .rbac("*", "*", "get")
           .manual("kubectl get ${input.kind} ${input.name} --namespace=${input.namespace} -o yaml")
-          .variants(Variants.of("kind", Kinds.variants("get", false)).orElse(Kinds.custom("get")))
+          .variants(
+              Variants.of("kind", KindVariants.variants("get", false))
+                  .orElse(KindVariants.custom("get")))
           .build();
 
   private GetObject() {}

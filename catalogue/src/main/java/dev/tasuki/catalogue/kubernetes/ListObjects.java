@@ -19,7 +19,9 @@ public final class ListObjects {
           .rbac("*", "*", "list")
           .manual(
               "kubectl get ${input.kind} ${input.namespace == \"\" ? \"--all-namespaces\" : \"--namespace=\" + input.namespace} --selector=${input.selector} --field-selector=${input.fields}")
-          .variants(Variants.of("kind", Kinds.variants("list", true)).orElse(Kinds.custom("list")))
+          .variants(
+              Variants.of("kind", KindVariants.variants("list", true))
+                  .orElse(KindVariants.custom("list")))
           .build();
 
   private ListObjects() {}

@@ -40,7 +40,9 @@ public final class PatchObject {
           .approvalRestsOn(UID, FIELDS)
           .manual(
               "kubectl patch ${input.kind} ${input.name} --namespace=${input.namespace} --type=merge --patch='PATCH'")
-          .variants(Variants.of("kind", Kinds.changes("patch")).orElse(Kinds.customChange("patch")))
+          .variants(
+              Variants.of("kind", KindVariants.changes("patch"))
+                  .orElse(KindVariants.customChange("patch")))
           .build();
 
   private PatchObject() {}

@@ -29,7 +29,9 @@ public final class WaitFor {
           .manual(
               "kubectl get ${input.kind}/${input.name} --namespace=${input.namespace} --output=jsonpath={.metadata.uid}${input.uid == \"\" ? \"\" : \" # has to be \" + input.uid}",
               "kubectl wait ${input.kind}/${input.name} --namespace=${input.namespace} --for=${input.gone ? \"delete\" : (input.condition == \"\" ? \"jsonpath={.\" + input.field + \"}=\" + input.value : \"condition=\" + input.condition + \"=\" + input.value)} --timeout=${input.within}")
-          .variants(Variants.of("kind", Kinds.reads("get")).orElse(Kinds.customReads("get")))
+          .variants(
+              Variants.of("kind", KindVariants.reads("get"))
+                  .orElse(KindVariants.customReads("get")))
           .build();
 
   private WaitFor() {}

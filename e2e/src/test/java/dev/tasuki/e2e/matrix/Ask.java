@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One request to the ledger, as its path and query say it: {@code /change?run=…&entry=…}. */
-record Ask(What what, Entry entry, Kind kind, String token) {
+record Ask(What what, Entry entry, LedgerAction kind, String token) {
   /** What a hand wants of the ledger, in the order in which it wants it. */
   enum What {
     /** Before it changes anything. */
@@ -33,7 +33,7 @@ record Ask(What what, Entry entry, Kind kind, String token) {
     return new Ask(
         What.valueOf(request.path().substring(1).toUpperCase(Locale.ROOT)),
         new Entry(query.getOrDefault("run", ""), query.getOrDefault("entry", "")),
-        Kind.valueOf(query.getOrDefault("kind", "").toUpperCase(Locale.ROOT)),
+        LedgerAction.valueOf(query.getOrDefault("kind", "").toUpperCase(Locale.ROOT)),
         query.getOrDefault("token", ""));
   }
 

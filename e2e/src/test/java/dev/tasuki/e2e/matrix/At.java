@@ -41,7 +41,7 @@ enum At {
 
   boolean possible(Plan plan) {
     return switch (this) {
-      case PROBING -> plan.kind() == Kind.PROBE;
+      case PROBING -> plan.kind() == LedgerAction.PROBE;
       case AT_GATE -> plan.construct().beginsWithGate();
       case AT_TASK -> plan.construct() == Construct.TASK;
       case HELD -> plan.construct().held();

@@ -116,7 +116,7 @@ final class ChangedInterpreterIT {
     assertThat(end.state()).as("%s: %s", run, end).isEqualTo(RunState.DONE);
     assertThat(end.now()).as(run).endsWith(ChangedBuild.OLD_MESSAGE);
     assertThat(timersOfTheNewRules(rig, run)).as(run).isZero();
-    Kind first = run.equals(HELD) ? Kind.ASK : Kind.SAFE;
+    LedgerAction first = run.equals(HELD) ? LedgerAction.ASK : LedgerAction.SAFE;
     assertThat(rig.ledger.effects(new Entry(run, first.word())))
         .as("effects of %s", run)
         .isEqualTo(1);

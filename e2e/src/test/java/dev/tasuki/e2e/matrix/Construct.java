@@ -74,7 +74,7 @@ enum Construct {
   }
 
   /** Steps that are done when all of this ends; in it the one that is hit is of this kind. */
-  Plan plan(Kind kind) {
+  Plan plan(LedgerAction kind) {
     Plan.Making plan = new Plan.Making(this, kind, children(kind));
     String first = kind.word();
     Step taken = write("b", kind);
@@ -88,20 +88,26 @@ enum Construct {
               .takesBack(lastOf(kind))
               .made();
       case ABORT ->
-          plan.of(asked(write("a", Kind.TOKEN), taken, write("c", Kind.ASK)))
+          plan.of(asked(write("a", LedgerAction.TOKEN), taken, write("c", LedgerAction.ASK)))
               .hit("b")
               .aborted()
               .made();
       case FINALLY ->
-          plan.of(group("asked", gateAndFinally(write("f", kind)), write("a", Kind.PROBE)), taken)
+          plan.of(
+                  group("asked", gateAndFinally(write("f", kind)), write("a", LedgerAction.PROBE)),
+                  taken)
               .hit("f")
               .writes("a", "f", "b")
               .made();
       case FINALLY_IN_UNDO ->
           plan.of(
                   asked(
-                      write("a", Kind.PROBE),
-                      group("inner", lastly(write("f", kind)), write("b", Kind.ASK), fails())))
+                      write("a", LedgerAction.PROBE),
+                      group(
+                          "inner",
+                          lastly(write("f", kind)),
+                          write("b", LedgerAction.ASK),
+                          fails())))
               .hit("f")
               .writes("a", "b", Entry.undoing("b"), "f", Entry.undoing("a"))
               .fails()
@@ -115,12 +121,18 @@ enum Construct {
               .ends(RunState.ABORTED)
               .made();
       case CHILD ->
-          plan.of(write("a", Kind.PROBE), runs("sub", CHILD_ID), write("d", Kind.TOKEN))
+          plan.of(
+                  write("a", LedgerAction.PROBE),
+                  runs("sub", CHILD_ID),
+                  write("d", LedgerAction.TOKEN))
               .hitInChild("sub", "b")
               .writes("a", "sub:b", "sub:c", "d")
               .made();
       case CHILD_ABORT ->
-          plan.of(write("a", Kind.PROBE), runs("sub", CHILD_ID), write("d", Kind.TOKEN))
+          plan.of(
+                  write("a", LedgerAction.PROBE),
+                  runs("sub", CHILD_ID),
+                  write("d", LedgerAction.TOKEN))
               .hitInChild("sub", "b")
               .aborted()
               .made();
@@ -143,12 +155,12 @@ enum Construct {
               .writes("b")
               .made();
       case TASK ->
-          plan.of(asked(write("a", Kind.PROBE), byHand("t"), taken))
+          plan.of(asked(write("a", LedgerAction.PROBE), byHand("t"), taken))
               .hit("b")
               .writes("a", "b")
               .made();
       case ANEW ->
-          plan.of(asked(write("a", Kind.PROBE), taken, awaits("seen", "b")))
+          plan.of(asked(write("a", LedgerAction.PROBE), taken, awaits("seen", "b")))
               .failsLater("b")
               .hit("b")
               .writes("a", "b")
@@ -184,16 +196,17 @@ enum Construct {
     return this == ABORT || this == CHILD_ABORT;
   }
 
-  private static Plan.Making held(Plan.Making plan, Kind kind) {
-    return plan.of(asked(write("a", Kind.PROBE), write("b", kind), write("c", kind))).refuses("b");
+  private static Plan.Making held(Plan.Making plan, LedgerAction kind) {
+    return plan.of(asked(write("a", LedgerAction.PROBE), write("b", kind), write("c", kind)))
+        .refuses("b");
   }
 
-  private static SortedMap<String, RunbookDefinition> children(Kind kind) {
+  private static SortedMap<String, RunbookDefinition> children(LedgerAction kind) {
     SortedMap<String, RunbookDefinition> children = new TreeMap<>();
     children.put(
         CHILD_ID,
         MatrixRunbook.runbook(
-            CHILD_ID, Cover.NONE, List.of(asked(write("b", kind), write("c", Kind.ASK)))));
+            CHILD_ID, Cover.NONE, List.of(asked(write("b", kind), write("c", LedgerAction.ASK)))));
     return children;
   }
 
@@ -205,12 +218,12 @@ enum Construct {
     return steps.toArray(Step[]::new);
   }
 
-  private static String[] kindsFrom(Kind first) {
+  private static String[] kindsFrom(LedgerAction first) {
     return names(ofEachKind(first));
   }
 
   /** So that others are still to be taken back once it is. */
-  private static String[] lastOf(Kind last) {
+  private static String[] lastOf(LedgerAction last) {
     return names(ofEachKind(last).reversed());
   }
 

@@ -42,7 +42,7 @@ final class ContinuedMatrixIT {
     Together.each(
         List.of(Construct.values()),
         construct -> {
-          Plan plan = construct.plan(Kind.PROBE);
+          Plan plan = construct.plan(LedgerAction.PROBE);
           String run = rig.start(plan);
           People people = rig.people(run, plan);
           if (construct.aborted()) {
@@ -76,7 +76,7 @@ final class ContinuedMatrixIT {
   @Test
   void aCancelledChildUnwindsThoughItsHistoryIsLong() {
     round.killServer(
-        Round.all(Construct.CHILD_ABORT, List.of(Kind.TOKEN), List.of(At.AFTER_EFFECT)));
+        Round.all(Construct.CHILD_ABORT, List.of(LedgerAction.TOKEN), List.of(At.AFTER_EFFECT)));
   }
 
   @Test
@@ -88,7 +88,7 @@ final class ContinuedMatrixIT {
 
   @Test
   void aLockThatIsHandedOver() {
-    new Handover(rig, Kind.PROBE).whileItsHolderIsHit();
+    new Handover(rig, LedgerAction.PROBE).whileItsHolderIsHit();
   }
 
   @Test
@@ -97,8 +97,8 @@ final class ContinuedMatrixIT {
     if (ALL) {
       Construct.repeatable().forEach(construct -> all.addAll(round.everyTask(construct)));
     } else {
-      all.add(new Setback(rig, Construct.PLAIN.plan(Kind.ASK), 3));
-      all.add(new Setback(rig, Construct.UNDO.plan(Kind.PROBE), 12));
+      all.add(new Setback(rig, Construct.PLAIN.plan(LedgerAction.ASK), 3));
+      all.add(new Setback(rig, Construct.UNDO.plan(LedgerAction.PROBE), 12));
     }
     round.setBack(all);
   }

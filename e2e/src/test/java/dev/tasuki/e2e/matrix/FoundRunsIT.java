@@ -95,7 +95,7 @@ final class FoundRunsIT {
 
   private static void assertSaysItsState(
       Optional<RunTags> tags, Function<WorkflowExecutionDescription, Optional<String>> state) {
-    Plan plan = Construct.CHILD.plan(Kind.PROBE);
+    Plan plan = Construct.CHILD.plan(LedgerAction.PROBE);
     String run = rig.start(rig.name(plan), plan.runbook(), tags);
     String child = plan.runOf(run);
     rig.person(child).awaitQuestion();

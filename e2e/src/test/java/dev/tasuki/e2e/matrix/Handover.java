@@ -26,9 +26,9 @@ final class Handover {
   private static final String SECOND = "second";
 
   private final Rig rig;
-  private final Kind kind;
+  private final LedgerAction kind;
 
-  Handover(Rig rig, Kind kind) {
+  Handover(Rig rig, LedgerAction kind) {
     this.rig = rig;
     this.kind = kind;
   }

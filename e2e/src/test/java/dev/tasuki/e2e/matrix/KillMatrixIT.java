@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 final class KillMatrixIT {
   static final boolean ALL = Boolean.getBoolean("tasuki.kill-matrix");
 
-  private static final List<Kind> KINDS = List.of(Kind.values());
+  private static final List<LedgerAction> KINDS = List.of(LedgerAction.values());
   private static final List<At> MOMENTS = List.of(At.values());
 
   /** At these a worker that lost Temporal goes on. */
@@ -67,7 +67,7 @@ final class KillMatrixIT {
     round.killServer(
         Round.all(
             Construct.PLAIN,
-            ALL ? KINDS : List.of(Kind.PROBE, Kind.ASK),
+            ALL ? KINDS : List.of(LedgerAction.PROBE, LedgerAction.ASK),
             ALL ? MOMENTS : List.of(At.DURING_CALL, At.AFTER_EFFECT)));
     if (ALL) {
       Round.parts(Round.inTurn(Construct.more(), MOMENTS)).forEach(round::killServer);
@@ -79,7 +79,7 @@ final class KillMatrixIT {
     round.cutOff(
         Round.all(
             Construct.PLAIN,
-            ALL ? KINDS : List.of(Kind.PROBE, Kind.ASK),
+            ALL ? KINDS : List.of(LedgerAction.PROBE, LedgerAction.ASK),
             ALL ? CUT_OFF : List.of(At.BEFORE_CALL, At.ON_ITS_WAY)));
     if (ALL) {
       Round.parts(Round.inTurn(Construct.more(), CUT_OFF)).forEach(round::cutOff);
@@ -88,10 +88,10 @@ final class KillMatrixIT {
 
   @Test
   void aLockThatIsHandedOver() {
-    for (Kind kind : ALL ? KINDS : List.of(Kind.PROBE)) {
+    for (LedgerAction kind : ALL ? KINDS : List.of(LedgerAction.PROBE)) {
       new Handover(rig, kind).whileItsHolderIsHit();
     }
-    new Handover(rig, Kind.TOKEN).betweenReleaseAndGrant();
+    new Handover(rig, LedgerAction.TOKEN).betweenReleaseAndGrant();
   }
 
   @Test
@@ -114,11 +114,11 @@ final class KillMatrixIT {
   /** Server 1.32.0 hands the old decision to the new run, whose gate it fits: it passes. */
   @Test
   void anApprovalThatTemporalAppliesAgainAfterAResetCountsNoMore() {
-    String run = rig.start(Construct.PLAIN.plan(Kind.ASK));
+    String run = rig.start(Construct.PLAIN.plan(LedgerAction.ASK));
     rig.person(run).attend();
     rig.chronicle()
         .reset(run, "--event-id", Long.toString(rig.chronicle().taskOfTheFirstDecision(run)));
-    Person person = rig.person(run);
+    Responder person = rig.person(run);
     RunView asking = person.await("is held", view -> !view.held().isEmpty());
     assertThat(asking.held()).extracting(RunView.Held::path).containsExactly("ask");
     assertThat(asking.questions()).isEmpty();

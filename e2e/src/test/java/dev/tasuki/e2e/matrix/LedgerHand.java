@@ -7,8 +7,8 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.e2e.matrix.Kind.Input;
-import dev.tasuki.e2e.matrix.Kind.Output;
+import dev.tasuki.e2e.matrix.LedgerAction.Input;
+import dev.tasuki.e2e.matrix.LedgerAction.Output;
 import dev.tasuki.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ final class LedgerHand implements PreparingHand<Input, Output> {
   private static final Duration READ = Duration.ofSeconds(50);
 
   private final LedgerCaller ledger;
-  private final Kind kind;
+  private final LedgerAction kind;
   private final boolean erases;
 
   /**
@@ -28,7 +28,7 @@ final class LedgerHand implements PreparingHand<Input, Output> {
    *
    * @param erases whether it takes back what the other one of its kind writes
    */
-  LedgerHand(String url, Kind kind, boolean erases) {
+  LedgerHand(String url, LedgerAction kind, boolean erases) {
     this.ledger = new LedgerCaller(url);
     this.kind = kind;
     this.erases = erases;
@@ -48,14 +48,15 @@ final class LedgerHand implements PreparingHand<Input, Output> {
   private Outcome<Output> write(Input input, Attempt attempt) {
     send(Ask.What.READ, input, attempt.call(), READ);
     attempt.fence();
-    boolean changed = send(Ask.What.CHANGE, input, attempt.call(), Kind.REQUEST).equals("done");
+    boolean changed =
+        send(Ask.What.CHANGE, input, attempt.call(), LedgerAction.REQUEST).equals("done");
     send(Ask.What.CONFIRM, input, attempt.call(), READ);
     return new Outcome<>(new Output(input.entry()), changed);
   }
 
   @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
-    if (kind != Kind.PROBE) {
+    if (kind != LedgerAction.PROBE) {
       return PreparingHand.super.probe(input, lost);
     }
     return send(Ask.What.FIND, input, lost.call(), READ).equals("there")

@@ -31,7 +31,7 @@ final class LockStormIT {
   private static final int INTERRUPTED = KillMatrixIT.ALL ? 110 : 35;
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final PinnedRunbook RUNBOOK = MatrixRunbook.locked(Kind.SAFE, "storm");
+  private static final PinnedRunbook RUNBOOK = MatrixRunbook.locked(LedgerAction.SAFE, "storm");
   private static final String KEY = "none/storm";
 
   @Test
@@ -79,11 +79,12 @@ final class LockStormIT {
   }
 
   private static long effects(Rig rig, String run) {
-    return rig.ledger.effects(new Entry(run, Kind.SAFE.word()));
+    return rig.ledger.effects(new Entry(run, LedgerAction.SAFE.word()));
   }
 
   private static Barrier inTheWire(Rig rig, String run) {
-    return rig.ledger.hold(new Entry(run, Kind.SAFE.word()), Ask.What.CHANGE, Moment.BEFORE_EFFECT);
+    return rig.ledger.hold(
+        new Entry(run, LedgerAction.SAFE.word()), Ask.What.CHANGE, Moment.BEFORE_EFFECT);
   }
 
   /** The lock knows that its holder is gone; what that has sent takes effect only now. */

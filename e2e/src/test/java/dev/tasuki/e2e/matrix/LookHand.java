@@ -42,8 +42,8 @@ final class LookHand implements ReadingHand<LookHand.Input, LookHand.Output> {
   @Override
   public Output read(Input input, Attempt attempt) {
     Entry entry = new Entry(attempt.call().run().workflowId(), input.entry());
-    Ask ask = new Ask(Ask.What.LOOK, entry, Kind.SAFE, "");
-    return new Output(ledger.send(ask, Kind.REQUEST).equals("there"));
+    Ask ask = new Ask(Ask.What.LOOK, entry, LedgerAction.SAFE, "");
+    return new Output(ledger.send(ask, LedgerAction.REQUEST).equals("there"));
   }
 
   @Override

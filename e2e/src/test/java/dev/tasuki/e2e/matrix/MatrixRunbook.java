@@ -34,24 +34,24 @@ final class MatrixRunbook {
       Catalogue.of(
           Stream.<ActionContract<?, ?>>concat(
                   Stream.of(LookHand.CONTRACT, DoTask.CONTRACT),
-                  Arrays.stream(Kind.values())
+                  Arrays.stream(LedgerAction.values())
                       .flatMap(kind -> Stream.of(kind.contract(), kind.erasing())))
               .toList());
 
   private MatrixRunbook() {}
 
   /** A change of each repeat class, that of one kind first; each writes the word of its kind. */
-  static List<Step> ofEachKind(Kind first) {
+  static List<Step> ofEachKind(LedgerAction first) {
     List<Step> steps = new ArrayList<>();
     steps.add(write(first.word(), first));
-    Arrays.stream(Kind.values())
+    Arrays.stream(LedgerAction.values())
         .filter(kind -> kind != first)
         .forEach(kind -> steps.add(write(kind.word(), kind)));
     return steps;
   }
 
   /** Changes of a kind that nobody is asked about, under a lock. */
-  static PinnedRunbook locked(Kind kind, String lock, Step... more) {
+  static PinnedRunbook locked(LedgerAction kind, String lock, Step... more) {
     Cover cover =
         new Cover(
             Optional.empty(), List.of(), List.of(new Template(lock)), Optional.empty(), List.of());
@@ -63,7 +63,7 @@ final class MatrixRunbook {
   static PinnedRunbook pinned(
       RunbookDefinition definition, SortedMap<String, RunbookDefinition> children) {
     PinnedActions actions = new PinnedActions(CATALOGUE);
-    Arrays.stream(Kind.values()).forEach(kind -> actions.add(kind.action(), input("a")));
+    Arrays.stream(LedgerAction.values()).forEach(kind -> actions.add(kind.action(), input("a")));
     actions.add(LookHand.ACTION, input("a"));
     actions.add(DoTask.CONTRACT.name(), task("a"));
     return new PinnedRunbook(definition, new TreeMap<>(), children, actions.facts());
@@ -85,12 +85,12 @@ final class MatrixRunbook {
         List.of(new Phase(PhaseName.STEPS, steps)));
   }
 
-  static Step write(String id, Kind kind) {
+  static Step write(String id, LedgerAction kind) {
     return write(id, kind, id);
   }
 
   /** Writes another entry than its id, such as an item. */
-  static Step write(String id, Kind kind, String entry) {
+  static Step write(String id, LedgerAction kind, String entry) {
     return action(id, kind.action(), input(entry), Optional.empty());
   }
 

@@ -15,7 +15,7 @@ public final class MatrixWorker {
         new MoreHands(
             Stream.concat(
                     Stream.of(new LookHand(arguments[0])),
-                    Arrays.stream(Kind.values())
+                    Arrays.stream(LedgerAction.values())
                         .flatMap(
                             kind ->
                                 Stream.of(

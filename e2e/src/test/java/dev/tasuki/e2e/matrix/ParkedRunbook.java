@@ -23,7 +23,7 @@ final class ParkedRunbook {
 
   /** Asks before a change of which nobody can find out whether it happened. */
   static PinnedRunbook unknowable() {
-    return pinned("matrix-ask", MatrixRunbook.asked(MatrixRunbook.write("ask", Kind.ASK)));
+    return pinned("matrix-ask", MatrixRunbook.asked(MatrixRunbook.write("ask", LedgerAction.ASK)));
   }
 
   /** Sleeps before the change. */
@@ -33,7 +33,7 @@ final class ParkedRunbook {
   }
 
   private static Step change() {
-    return MatrixRunbook.write(Kind.SAFE.word(), Kind.SAFE);
+    return MatrixRunbook.write(LedgerAction.SAFE.word(), LedgerAction.SAFE);
   }
 
   private static PinnedRunbook pinned(String id, Step... steps) {

@@ -59,7 +59,7 @@ final class ParkedRunsIT {
   }
 
   private static void answer(Rig rig, int i, Set<String> digests) {
-    Person person = rig.person(id(i));
+    Responder person = rig.person(id(i));
     RunView view = person.awaitQuestion();
     assertThat(view.questions()).as("what %s asks", id(i)).hasSize(1);
     RunView.Question asked = view.questions().getFirst();
@@ -71,7 +71,7 @@ final class ParkedRunsIT {
 
   private static void assertDoneOnce(Rig rig, int i) {
     assertThat(rig.end(id(i))).as("end of %s", id(i)).isEqualTo(RunState.DONE);
-    assertThat(rig.ledger.effects(new Entry(id(i), Kind.SAFE.word())))
+    assertThat(rig.ledger.effects(new Entry(id(i), LedgerAction.SAFE.word())))
         .as("effects of %s", id(i))
         .isEqualTo(1);
   }

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param root answers the run itself
  */
-record People(Person root, List<Person> children) {
+record People(Responder root, List<Responder> children) {
   /** Answers whatever comes, to the end. */
   RunView attend() {
     return root.await(

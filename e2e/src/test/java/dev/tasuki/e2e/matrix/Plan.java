@@ -28,7 +28,7 @@ import java.util.SortedMap;
  */
 record Plan(
     Construct construct,
-    Kind kind,
+    LedgerAction kind,
     PinnedRunbook runbook,
     Optional<String> child,
     String hit,
@@ -87,7 +87,7 @@ record Plan(
   /** A plan on its way. */
   static final class Making {
     private final Construct construct;
-    private final Kind kind;
+    private final LedgerAction kind;
     private final SortedMap<String, RunbookDefinition> children;
     private final List<String> written = new ArrayList<>();
     private List<Step> steps = List.of();
@@ -99,7 +99,7 @@ record Plan(
     private int beside;
     private RunState end = RunState.DONE;
 
-    Making(Construct construct, Kind kind, SortedMap<String, RunbookDefinition> children) {
+    Making(Construct construct, LedgerAction kind, SortedMap<String, RunbookDefinition> children) {
       this.construct = construct;
       this.kind = kind;
       this.children = children;

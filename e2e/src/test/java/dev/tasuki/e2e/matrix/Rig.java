@@ -105,7 +105,7 @@ final class Rig implements AutoCloseable {
   private static void playOneRun() {
     try (Rig rig = new Rig(0, temporaryFolder())) {
       rig.startWorker("first", rig.port);
-      rig.person(rig.start(Construct.PLAIN.plan(Kind.SAFE))).attend();
+      rig.person(rig.start(Construct.PLAIN.plan(LedgerAction.SAFE))).attend();
       rig.worker("first").stop(READY);
     }
   }
@@ -278,7 +278,7 @@ final class Rig implements AutoCloseable {
             runbook.digest(),
             new TreeMap<>(),
             Target.none(),
-            Person.REQUESTER,
+            Responder.REQUESTER,
             Mode.EXECUTE,
             "to be interrupted",
             Optional.empty(),
@@ -349,7 +349,7 @@ final class Rig implements AutoCloseable {
   }
 
   /** The person who answers what this run asks. */
-  Person person(String run) {
+  Responder person(String run) {
     return person(run, new Plan.Manner(WayOn.RETRY, false));
   }
 
@@ -360,8 +360,8 @@ final class Rig implements AutoCloseable {
         .getCount();
   }
 
-  Person person(String run, Plan.Manner manner) {
-    return new Person(client, keys.signer(), ledger, run, manner);
+  Responder person(String run, Plan.Manner manner) {
+    return new Responder(client, keys.signer(), ledger, run, manner);
   }
 
   /** Those who answer a run and its children. */

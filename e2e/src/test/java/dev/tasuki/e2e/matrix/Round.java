@@ -33,11 +33,12 @@ final class Round {
   /** Each construct at each of these moments, with the kinds in turn. */
   static List<Hit> inTurn(List<Construct> constructs, List<At> moments) {
     List<Hit> hits = new ArrayList<>();
-    List<Kind> kinds = List.of(Kind.values());
+    List<LedgerAction> kinds = List.of(LedgerAction.values());
     int turn = 0;
     for (Construct construct : constructs) {
       for (At at : moments) {
-        Kind kind = at == At.PROBING ? Kind.PROBE : kinds.get(turn++ % kinds.size());
+        LedgerAction kind =
+            at == At.PROBING ? LedgerAction.PROBE : kinds.get(turn++ % kinds.size());
         hits.add(new Hit(construct.plan(kind), at));
       }
     }
@@ -45,7 +46,7 @@ final class Round {
   }
 
   /** Each of these kinds at each of these moments. */
-  static List<Hit> all(Construct construct, List<Kind> kinds, List<At> moments) {
+  static List<Hit> all(Construct construct, List<LedgerAction> kinds, List<At> moments) {
     List<Hit> hits = new ArrayList<>();
     kinds.forEach(kind -> moments.forEach(at -> hits.add(new Hit(construct.plan(kind), at))));
     return hits.stream().filter(Hit::possible).toList();
@@ -142,10 +143,10 @@ final class Round {
 
   /** Of a run that nothing interrupts: a setback to each of its workflow tasks. */
   List<Setback> everyTask(Construct construct) {
-    Plan plan = construct.plan(Kind.ASK);
+    Plan plan = construct.plan(LedgerAction.ASK);
     String model = rig.start(plan);
     rig.people(model, plan).attend();
-    List<Kind> kinds = List.of(Kind.values());
+    List<LedgerAction> kinds = List.of(LedgerAction.values());
     return IntStream.range(0, rig.chronicle().tasks(model).size())
         .mapToObj(task -> new Setback(rig, construct.plan(kinds.get(task % kinds.size())), task))
         .toList();

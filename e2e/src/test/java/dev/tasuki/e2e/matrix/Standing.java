@@ -61,7 +61,7 @@ record Standing(
   }
 
   /** The run in which the step stands that is hit. */
-  Person person() {
+  Responder person() {
     return rig.person(plan.runOf(run));
   }
 
@@ -168,7 +168,7 @@ record Standing(
     RunView end = people.attend();
     new Ending(rig.ledger, plan, run, end).assertAsPromised("hit at " + at);
     if (plan.construct() == Construct.PLAIN) {
-      for (Kind each : Kind.values()) {
+      for (LedgerAction each : LedgerAction.values()) {
         assertThat(end.steps())
             .filteredOn(step -> step.path().equals(each.word()))
             .extracting(StepView::state)

@@ -15,7 +15,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.slack.SlackMessage;
+import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
 import java.time.Duration;
@@ -135,7 +135,7 @@ final class OpenRuns {
     click(clicked.run());
   }
 
-  private Optional<SlackMessage> question(String run) {
+  private Optional<ChannelMessage> question(String run) {
     return sandbox.slack().standIn().messages().reversed().stream()
         .filter(message -> Json.write(message.blocks()).contains(run))
         .filter(message -> Json.write(message.blocks()).contains(QuestionReference.APPROVE))
@@ -143,7 +143,7 @@ final class OpenRuns {
   }
 
   private void click(String run) {
-    SlackMessage question = question(run).orElseThrow();
+    ChannelMessage question = question(run).orElseThrow();
     try {
       sandbox
           .slack()

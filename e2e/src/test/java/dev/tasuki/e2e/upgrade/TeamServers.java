@@ -33,11 +33,11 @@ final class TeamServers implements AutoCloseable {
   private final Path home;
   private final Path folder;
   private final Sandbox sandbox;
-  private final Release release;
+  private final ReleasedBuild release;
   private final String keys;
   private final Deque<ChildProcess> started = new ArrayDeque<>();
 
-  TeamServers(Path home, Path folder, Sandbox sandbox, Release release) throws IOException {
+  TeamServers(Path home, Path folder, Sandbox sandbox, ReleasedBuild release) throws IOException {
     this.home = home;
     this.folder = Files.createDirectories(folder);
     this.sandbox = sandbox;

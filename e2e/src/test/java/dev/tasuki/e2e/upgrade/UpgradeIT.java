@@ -29,7 +29,7 @@ final class UpgradeIT {
   void whatTheReleaseLeftOpenGoesOnUnderThisVersionAndEachChangeHappensOnce(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
     Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
-    Release release = Release.fetch(home);
+    ReleasedBuild release = ReleasedBuild.fetch(home);
     SandboxOptions options = SandboxOptions.quiet(home, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(NODES));
         TeamServers team = new TeamServers(home, folder.resolve("team"), sandbox, release)) {
@@ -59,7 +59,7 @@ final class UpgradeIT {
   }
 
   /** Beside the shipped library: one that waits for a budget for seconds, and one with a child. */
-  private static void writeRunbooks(TeamServers team, Release release) throws IOException {
+  private static void writeRunbooks(TeamServers team, ReleasedBuild release) throws IOException {
     Files.writeString(
         team.runbooks().resolve("impatient-replace.yaml"),
         release

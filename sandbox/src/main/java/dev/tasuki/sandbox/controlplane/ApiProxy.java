@@ -34,14 +34,14 @@ public final class ApiProxy implements AutoCloseable {
       List.of("authorization", "content-type", "accept", "user-agent", "audit-id");
   private static final List<String> PASSED_BACK = List.of("audit-id", "retry-after");
 
-  private final Access admin;
+  private final ApiAccess admin;
   private final ApiServer api;
   private final EffectLog effects = new EffectLog();
   private final Barriers<KubernetesRequest> barriers = new Barriers<>();
   private final Faults faults = new Faults();
   private final LoopbackHttp http;
 
-  private ApiProxy(Access admin, int port) {
+  private ApiProxy(ApiAccess admin, int port) {
     this.admin = admin;
     this.api = new ApiServer(admin);
     this.http = LoopbackHttp.start(port, this::answer);
@@ -53,7 +53,7 @@ public final class ApiProxy implements AutoCloseable {
    * @param admin who may read everything: it looks what a request changed
    * @param port of 127.0.0.1; 0 for any that is free
    */
-  public static ApiProxy start(Access admin, int port) {
+  public static ApiProxy start(ApiAccess admin, int port) {
     return new ApiProxy(admin, port);
   }
 
@@ -63,8 +63,8 @@ public final class ApiProxy implements AutoCloseable {
   }
 
   /** The same identity, by way of this proxy. */
-  public Access by(Access identity) {
-    return new Access(url(), "", identity.token());
+  public ApiAccess by(ApiAccess identity) {
+    return new ApiAccess(url(), "", identity.token());
   }
 
   /** The same identities, by way of this proxy. */

@@ -25,10 +25,10 @@ final class ApiServer {
   private static final int CONFLICT = 409;
   private static final int NOT_FOUND = 404;
 
-  private final Access access;
+  private final ApiAccess access;
   private final HttpClient client;
 
-  ApiServer(Access access) {
+  ApiServer(ApiAccess access) {
     this.access = access;
     this.client =
         HttpClient.newBuilder()

@@ -21,7 +21,7 @@ final class Components {
 
   private final KubernetesPrograms programs;
   private final Path folder;
-  private final Credentials credentials;
+  private final ControlPlaneSecrets credentials;
   private final int etcdPort = Ports.free();
   private final int etcdPeerPort = Ports.free();
   private final int apiPort = Ports.free();
@@ -41,7 +41,7 @@ final class Components {
     for (String old : List.of("etcd", "certificates", "audit.log")) {
       delete(folder.resolve(old));
     }
-    this.credentials = Credentials.make(folder);
+    this.credentials = ControlPlaneSecrets.make(folder);
     for (String file : List.of("audit-policy.yaml", "stages.yaml")) {
       Files.writeString(folder.resolve(file), resource(file));
     }
@@ -76,11 +76,11 @@ final class Components {
   }
 
   String adminToken() {
-    return credentials.token(Credentials.User.ADMIN);
+    return credentials.token(ControlPlaneSecrets.User.ADMIN);
   }
 
   String personToken() {
-    return credentials.token(Credentials.User.PERSON);
+    return credentials.token(ControlPlaneSecrets.User.PERSON);
   }
 
   Path kubectl() {
@@ -134,7 +134,7 @@ final class Components {
         "kube-controller-manager",
         programs.controllerManager(),
         List.of(
-            kubeconfig(Credentials.User.CONTROLLER_MANAGER, authority),
+            kubeconfig(ControlPlaneSecrets.User.CONTROLLER_MANAGER, authority),
             "--service-account-private-key-file=" + credentials.signingKey(),
             "--root-ca-file=" + certificates(),
             "--use-service-account-credentials=false",
@@ -149,7 +149,7 @@ final class Components {
         "kube-scheduler",
         programs.scheduler(),
         List.of(
-            kubeconfig(Credentials.User.SCHEDULER, authority),
+            kubeconfig(ControlPlaneSecrets.User.SCHEDULER, authority),
             "--leader-elect=false",
             "--secure-port=0"));
   }
@@ -158,7 +158,7 @@ final class Components {
     List<String> arguments =
         new ArrayList<>(
             List.of(
-                kubeconfig(Credentials.User.KWOK, authority),
+                kubeconfig(ControlPlaneSecrets.User.KWOK, authority),
                 "--manage-all-nodes=true",
                 "--cidr=10.244.0.0/16",
                 "--node-lease-duration-seconds=40",
@@ -180,11 +180,11 @@ final class Components {
     return start("kwok", programs.kwok(), arguments);
   }
 
-  private String kubeconfig(Credentials.User user, String authority) {
+  private String kubeconfig(ControlPlaneSecrets.User user, String authority) {
     Path file = folder.resolve(user.word() + ".kubeconfig");
     try {
-      Credentials.secret(
-          file, new Access(url(), authority, credentials.token(user)).kubeconfig("local"));
+      ControlPlaneSecrets.secret(
+          file, new ApiAccess(url(), authority, credentials.token(user)).kubeconfig("local"));
     } catch (IOException e) {
       throw new IllegalStateException("cannot write " + file, e);
     }

@@ -33,7 +33,7 @@ public final class ControlPlane implements AutoCloseable {
 
   private final Components components;
   private final List<ChildProcess> processes = new ArrayList<>();
-  private final Access admin;
+  private final ApiAccess admin;
   private final ApiServer api;
 
   private ControlPlane(KubernetesPrograms programs, Path folder, boolean openContainers) {
@@ -46,7 +46,7 @@ public final class ControlPlane implements AutoCloseable {
       started(components.etcd()).awaitReady(PATIENCE, () -> Http.ok(components.etcdHealth()));
       ChildProcess server =
           started(components.apiServer()).awaitReady(PATIENCE, () -> authority().isPresent());
-      admin = new Access(components.url(), authority().orElseThrow(), components.adminToken());
+      admin = new ApiAccess(components.url(), authority().orElseThrow(), components.adminToken());
       api = new ApiServer(admin);
       server.awaitReady(PATIENCE, () -> api.ok("/readyz"));
       started(components.scheduler(admin.certificateAuthority()));
@@ -87,13 +87,13 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /** Of who may do everything. */
-  public Access admin() {
+  public ApiAccess admin() {
     return admin;
   }
 
   /** Of a person who may do everything, for a kubectl of his own. */
-  Access person() {
-    return new Access(admin.url(), admin.certificateAuthority(), components.personToken());
+  ApiAccess person() {
+    return new ApiAccess(admin.url(), admin.certificateAuthority(), components.personToken());
   }
 
   /** A kubectl that fits it. */
@@ -106,8 +106,8 @@ public final class ControlPlane implements AutoCloseable {
    *
    * @param name of the account, its role and its binding; one that nobody has yet
    */
-  public Access identity(String name, List<Permission.Rbac> permissions) {
-    return new Identities(api, admin).make(name, permissions);
+  public ApiAccess identity(String name, List<Permission.Rbac> permissions) {
+    return new ServiceAccounts(api, admin).make(name, permissions);
   }
 
   /**
@@ -126,14 +126,14 @@ public final class ControlPlane implements AutoCloseable {
    * @param had rights that they had before
    */
   void replaceRights(String name, ClusterRoles roles, ClusterRoles had) {
-    Identities identities = new Identities(api, admin);
+    ServiceAccounts identities = new ServiceAccounts(api, admin);
     identities.replace(name, roles.read(), had.read());
     identities.replace(name + "-changes", roles.change(), had.change());
   }
 
   /** Makes a namespace and waits until it takes pods. */
   public void namespace(String name) {
-    api.create("/api/v1/namespaces", Manifests.namespace(name));
+    api.create("/api/v1/namespaces", ControlPlaneObjects.namespace(name));
     await("the default account of namespace " + name, () -> api.ok(defaultAccount(name)));
   }
 
@@ -146,7 +146,7 @@ public final class ControlPlane implements AutoCloseable {
     List<String> names = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
       names.add(prefix + number);
-      api.create("/api/v1/nodes", Manifests.node(prefix + number));
+      api.create("/api/v1/nodes", ControlPlaneObjects.node(prefix + number));
     }
     for (String name : names) {
       await("node " + name, () -> takesPods(api.get("/api/v1/nodes/" + name)));

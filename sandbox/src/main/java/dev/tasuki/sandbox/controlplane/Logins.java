@@ -10,10 +10,10 @@ import java.util.TreeMap;
  *     may
  * @param changes has all the others, and may read nothing
  */
-public record Logins(Access reads, Access changes) {
+public record Logins(ApiAccess reads, ApiAccess changes) {
   /** A kubeconfig with the context {@code NAME}, the current one, and {@code NAME-changes}. */
   public String kubeconfig(String context) {
-    return Access.kubeconfig(
+    return ApiAccess.kubeconfig(
         context, new TreeMap<>(Map.of(context, reads, context + "-changes", changes)));
   }
 }

@@ -202,7 +202,7 @@ public final class RealCluster implements KubernetesCluster {
 
   private void addWorkload(String resource, String kind, ObjectNode set) {
     String namespace = set.at("/metadata/namespace").asText();
-    api.ensure("/api/v1/namespaces", Manifests.namespace(namespace));
+    api.ensure("/api/v1/namespaces", ControlPlaneObjects.namespace(namespace));
     ObjectNode whole = typed("apps/v1", kind, set.deepCopy());
     ObjectNode pod = whole.withObject("/spec/template/spec");
     if (!pod.has("containers")) {

@@ -9,8 +9,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.RunView.Question;
-import dev.tasuki.sandbox.AlertmanagerPost;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
@@ -82,7 +82,7 @@ final class Demo {
     screen.line(messages.text("alert", node));
     StarterApi.Answer answer =
         sandbox.sendAlert(
-            AlertmanagerPost.nodeNotReady(
+            SampleAlert.nodeNotReady(
                 sandbox.clusterName(),
                 node,
                 "firing",

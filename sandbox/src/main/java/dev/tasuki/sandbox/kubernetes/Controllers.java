@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class Controllers {
   private final ObjectStore store;
-  private final Budgets budgets;
+  private final DisruptionController budgets;
   private final Duration grace;
   private final Duration start;
 
@@ -32,7 +32,7 @@ final class Controllers {
    * @param grace how long a pod takes to end
    * @param start how long a placed pod takes to become Ready
    */
-  Controllers(ObjectStore store, Budgets budgets, Duration grace, Duration start) {
+  Controllers(ObjectStore store, DisruptionController budgets, Duration grace, Duration start) {
     this.store = store;
     this.budgets = budgets;
     this.grace = grace;

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 /** One request to the objects, one answer. Not thread-safe: the stand-in calls under its lock. */
 final class KubernetesApi {
   private final ObjectStore store;
-  private final Evictions evictions;
+  private final EvictionEndpoint evictions;
   private final Controllers controllers;
 
-  KubernetesApi(ObjectStore store, Evictions evictions, Controllers controllers) {
+  KubernetesApi(ObjectStore store, EvictionEndpoint evictions, Controllers controllers) {
     this.store = store;
     this.evictions = evictions;
     this.controllers = controllers;
@@ -172,7 +172,8 @@ final class KubernetesApi {
   private Outcome delete(ResourcePath path, LoopbackHttp.Request request, boolean dryRun) {
     ObjectNode object = find(path);
     if (!request.body().isEmpty()) {
-      Evictions.precondition(path, object, Patches.object(request.body()).path("preconditions"));
+      EvictionEndpoint.precondition(
+          path, object, Patches.object(request.body()).path("preconditions"));
     }
     boolean already = Fields.terminating(object);
     if (!dryRun && path.resource().equals(Resource.PODS) && !already) {

@@ -46,9 +46,9 @@ public final class KubernetesStandIn implements KubernetesCluster {
 
   private KubernetesStandIn(int port) {
     store = new ObjectStore(InstantSource.system());
-    Budgets budgets = new Budgets(store);
+    DisruptionController budgets = new DisruptionController(store);
     controllers = new Controllers(store, budgets, GRACE, START);
-    api = new KubernetesApi(store, new Evictions(store, budgets, controllers), controllers);
+    api = new KubernetesApi(store, new EvictionEndpoint(store, budgets, controllers), controllers);
     http = LoopbackHttp.start(port, this::answer);
     var _ =
         ticker.scheduleWithFixedDelay(

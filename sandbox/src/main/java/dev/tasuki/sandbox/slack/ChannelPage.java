@@ -33,9 +33,9 @@ final class ChannelPage {
         .formatted(Markup.escape(channelName), options);
   }
 
-  String channel(List<SlackMessage> messages) {
+  String channel(List<ChannelMessage> messages) {
     StringBuilder html = new StringBuilder();
-    for (SlackMessage message : messages) {
+    for (ChannelMessage message : messages) {
       html.append("<article class=\"")
           .append(message.thread().isPresent() ? "reply" : "message")
           .append("\"><p class=\"small\">tasuki · ")

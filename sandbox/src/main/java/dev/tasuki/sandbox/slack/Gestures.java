@@ -43,7 +43,7 @@ final class Gestures {
       URI self,
       String team,
       SlackUser user,
-      SlackMessage message,
+      ChannelMessage message,
       String actionId,
       Signing signing)
       throws InterruptedException {
@@ -112,7 +112,7 @@ final class Gestures {
     return payload;
   }
 
-  private static Map<String, Object> button(SlackMessage message, String actionId) {
+  private static Map<String, Object> button(ChannelMessage message, String actionId) {
     for (Map<String, Object> block : message.blocks()) {
       Optional<Map<String, Object>> found =
           JsonTrees.list(block.get("elements")).stream()

@@ -12,12 +12,12 @@ public final class Holds {
   /** One request that is held back. */
   public static final class Hold {
     private final String method;
-    private final Moment moment;
+    private final SlackMoment moment;
     private final AtomicBoolean taken = new AtomicBoolean();
     private final CountDownLatch arrived = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
 
-    private Hold(String method, Moment moment) {
+    private Hold(String method, SlackMoment moment) {
       this.method = method;
       this.moment = moment;
     }
@@ -29,14 +29,14 @@ public final class Holds {
   }
 
   /** Holds back the next call of a method. */
-  Hold next(String method, Moment moment) {
+  Hold next(String method, SlackMoment moment) {
     Hold hold = new Hold(method, moment);
     holds.add(hold);
     return hold;
   }
 
   /** Passed by every request at every moment. */
-  void pass(String method, Moment moment) throws InterruptedException {
+  void pass(String method, SlackMoment moment) throws InterruptedException {
     for (Hold hold : holds) {
       boolean meant = hold.method.equals(method) && hold.moment == moment;
       if (meant && hold.taken.compareAndSet(false, true)) {

@@ -29,27 +29,27 @@ final class PageRoutes {
     this.workspace = workspace;
   }
 
-  Reply serve(HttpExchange exchange) throws IOException, InterruptedException {
+  HttpReply serve(HttpExchange exchange) throws IOException, InterruptedException {
     String path = exchange.getRequestURI().getPath();
     boolean reads = "GET".equals(exchange.getRequestMethod());
     if (reads && path.equals("/")) {
-      return Reply.of(
+      return HttpReply.of(
               200, "text/html; charset=utf-8", page.shell(options.channelName(), options.users()))
           .with("Content-Security-Policy", POLICY);
     }
     if (reads && path.equals("/page.js")) {
-      return Reply.of(200, "text/javascript; charset=utf-8", resource("page.js"));
+      return HttpReply.of(200, "text/javascript; charset=utf-8", resource("page.js"));
     }
     if (reads && path.equals("/page.css")) {
-      return Reply.of(200, "text/css; charset=utf-8", resource("page.css"));
+      return HttpReply.of(200, "text/css; charset=utf-8", resource("page.css"));
     }
     if (exchange.getRequestHeaders().getFirst(OURS) == null) {
-      return Reply.text(404, "there is nothing here");
+      return HttpReply.text(404, "there is nothing here");
     }
     Map<String, Object> in = JsonTrees.parseMap(SlackServer.body(exchange)).orElse(Map.of());
     String user = JsonTrees.text(in.get("user"));
     if (options.users().stream().noneMatch(u -> u.id().equals(user))) {
-      return Reply.text(400, "there is no such user");
+      return HttpReply.text(400, "there is no such user");
     }
     return switch (path) {
       case "/page/state" -> state(user, in);
@@ -60,14 +60,14 @@ final class PageRoutes {
       case "/page/submit" -> done(standIn.submit(user, JsonTrees.text(in.get("text"))));
       case "/page/cancel" -> {
         standIn.cancel(user);
-        yield Reply.json(200, "{}");
+        yield HttpReply.json(200, "{}");
       }
       case "/page/command" -> done(standIn.command(user, JsonTrees.text(in.get("text"))));
-      default -> Reply.text(404, "there is nothing here");
+      default -> HttpReply.text(404, "there is nothing here");
     };
   }
 
-  private Reply state(String user, Map<String, Object> in) throws InterruptedException {
+  private HttpReply state(String user, Map<String, Object> in) throws InterruptedException {
     long seen = in.get("seen") instanceof Number number ? number.longValue() : -1;
     long version = workspace.awaitNewer(seen, POLL);
     Optional<OpenView> modal = workspace.view(user);
@@ -78,11 +78,11 @@ final class PageRoutes {
     answer.put("told", page.told(told));
     answer.put("modalId", modal.map(OpenView::id).orElse(""));
     answer.put("modal", modal.map(page::modal).orElse(""));
-    return Reply.json(200, Json.write(answer));
+    return HttpReply.json(200, Json.write(answer));
   }
 
-  private static Reply done(SlackStandIn.Answer answer) {
-    return Reply.json(200, Json.write(answer));
+  private static HttpReply done(SlackStandIn.Answer answer) {
+    return HttpReply.json(200, Json.write(answer));
   }
 
   private static String resource(String name) throws IOException {

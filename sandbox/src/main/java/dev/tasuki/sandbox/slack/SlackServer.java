@@ -70,12 +70,12 @@ final class SlackServer {
 
   @FunctionalInterface
   private interface Route {
-    Reply serve(HttpExchange exchange) throws IOException, InterruptedException;
+    HttpReply serve(HttpExchange exchange) throws IOException, InterruptedException;
   }
 
   private static void guarded(HttpExchange exchange, Route route) throws IOException {
     try (exchange) {
-      Reply reply = route.serve(exchange);
+      HttpReply reply = route.serve(exchange);
       reply.headers().forEach(exchange.getResponseHeaders()::set);
       byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
@@ -87,7 +87,7 @@ final class SlackServer {
     }
   }
 
-  private Reply api(HttpExchange exchange) throws IOException, InterruptedException {
+  private HttpReply api(HttpExchange exchange) throws IOException, InterruptedException {
     String method = exchange.getRequestURI().getPath().substring("/api/".length());
     SortedMap<String, String> in = parameters(exchange);
     String shown =
@@ -95,22 +95,22 @@ final class SlackServer {
             .map(header -> header.replaceFirst("^Bearer ", ""))
             .orElse(in.getOrDefault("token", ""));
     in.remove("token");
-    holds.pass(method, Moment.BEFORE_EFFECT);
+    holds.pass(method, SlackMoment.BEFORE_EFFECT);
     OptionalInt wait = throttle.take(method);
-    Reply reply;
+    HttpReply reply;
     if (wait.isPresent()) {
       workspace.record(new SlackCall(method, in, "ratelimited"));
       reply =
-          Reply.json(429, "{\"ok\":false,\"error\":\"ratelimited\"}")
+          HttpReply.json(429, "{\"ok\":false,\"error\":\"ratelimited\"}")
               .with("Retry-After", Integer.toString(wait.getAsInt()));
     } else {
       reply = answered(method, in, shown);
     }
-    holds.pass(method, Moment.BEFORE_ANSWER);
+    holds.pass(method, SlackMoment.BEFORE_ANSWER);
     return reply;
   }
 
-  private Reply answered(String method, SortedMap<String, String> in, String shown) {
+  private HttpReply answered(String method, SortedMap<String, String> in, String shown) {
     try {
       if (shown.isEmpty()) {
         throw new WebApi.Refusal("not_authed");
@@ -124,7 +124,7 @@ final class SlackServer {
       }
       Map<String, Object> answer = api.call(method, in);
       workspace.record(new SlackCall(method, in, ""));
-      return Reply.json(200, Json.write(answer)).with("X-OAuth-Scopes", scopes.text());
+      return HttpReply.json(200, Json.write(answer)).with("X-OAuth-Scopes", scopes.text());
     } catch (WebApi.Refusal e) {
       workspace.record(new SlackCall(method, in, e.word()));
       Map<String, Object> answer = new LinkedHashMap<>();
@@ -133,13 +133,13 @@ final class SlackServer {
       if (!e.details().isEmpty()) {
         answer.put("response_metadata", Map.of("messages", e.details()));
       }
-      return Reply.json(200, Json.write(answer));
+      return HttpReply.json(200, Json.write(answer));
     }
   }
 
-  private Reply unscoped(String method, SortedMap<String, String> in, String needed) {
+  private HttpReply unscoped(String method, SortedMap<String, String> in, String needed) {
     workspace.record(new SlackCall(method, in, "missing_scope"));
-    return Reply.json(
+    return HttpReply.json(
             200,
             Json.write(
                 Map.of(
@@ -154,13 +154,13 @@ final class SlackServer {
         .with("X-OAuth-Scopes", scopes.text());
   }
 
-  private Reply respond(HttpExchange exchange) throws IOException {
+  private HttpReply respond(HttpExchange exchange) throws IOException {
     String id = exchange.getRequestURI().getPath().substring("/respond/".length());
     String text =
         JsonTrees.parseMap(body(exchange)).map(json -> JsonTrees.text(json.get("text"))).orElse("");
     return workspace.respond(id, text)
-        ? Reply.text(200, "ok")
-        : Reply.text(404, "used_url or expired_url");
+        ? HttpReply.text(200, "ok")
+        : HttpReply.text(404, "used_url or expired_url");
   }
 
   private static SortedMap<String, String> parameters(HttpExchange exchange) throws IOException {

@@ -87,7 +87,7 @@ public final class SlackStandIn implements AutoCloseable {
   }
 
   /** All messages, oldest first. */
-  public List<SlackMessage> messages() {
+  public List<ChannelMessage> messages() {
     return workspace.messages();
   }
 
@@ -119,7 +119,7 @@ public final class SlackStandIn implements AutoCloseable {
   }
 
   /** Holds the next call of a method back until it is released. */
-  public Holds.Hold hold(String method, Moment moment) {
+  public Holds.Hold hold(String method, SlackMoment moment) {
     return holds.next(method, moment);
   }
 
@@ -162,7 +162,7 @@ public final class SlackStandIn implements AutoCloseable {
   }
 
   /** Clicks a button of a message as it was shown before, on a screen that is out of date. */
-  public Answer clickStale(String user, SlackMessage shown, String actionId)
+  public Answer clickStale(String user, ChannelMessage shown, String actionId)
       throws InterruptedException {
     return click(options.team(), user, shown, actionId, Signing.GENUINE);
   }
@@ -193,7 +193,7 @@ public final class SlackStandIn implements AutoCloseable {
   }
 
   private Answer click(
-      String team, String user, SlackMessage message, String actionId, Signing signing)
+      String team, String user, ChannelMessage message, String actionId, Signing signing)
       throws InterruptedException {
     return told(
         user,
@@ -215,7 +215,7 @@ public final class SlackStandIn implements AutoCloseable {
     return new Answer(answer.status(), answer.body());
   }
 
-  private SlackMessage message(String ts) {
+  private ChannelMessage message(String ts) {
     return workspace
         .message(ts)
         .orElseThrow(() -> new IllegalArgumentException("there is no message " + ts));

@@ -68,18 +68,18 @@ final class WebApi {
     if (thread.isPresent() && workspace.message(thread.get()).isEmpty()) {
       throw new Refusal("thread_not_found");
     }
-    SlackMessage message =
+    ChannelMessage message =
         workspace.post(thread, flag(in, "reply_broadcast"), text(in), blocks(in), metadata(in));
     return ok("channel", channel, "ts", message.ts(), "message", json(message, true));
   }
 
   private Map<String, Object> update(SortedMap<String, String> in) throws Refusal {
     checkChannel(in);
-    SlackMessage message =
+    ChannelMessage message =
         workspace
             .message(in.getOrDefault("ts", ""))
             .orElseThrow(() -> new Refusal("message_not_found"));
-    SlackMessage edited = message.edited(text(in), blocks(in), metadata(in));
+    ChannelMessage edited = message.edited(text(in), blocks(in), metadata(in));
     workspace.put(edited);
     return ok("channel", channel, "ts", edited.ts(), "text", edited.text());
   }
@@ -96,8 +96,8 @@ final class WebApi {
 
   private Map<String, Object> history(SortedMap<String, String> in) throws Refusal {
     checkChannel(in);
-    List<SlackMessage> found =
-        new ArrayList<>(workspace.messages().stream().filter(SlackMessage::inChannel).toList());
+    List<ChannelMessage> found =
+        new ArrayList<>(workspace.messages().stream().filter(ChannelMessage::inChannel).toList());
     Collections.reverse(found);
     return page(in, found);
   }
@@ -108,19 +108,19 @@ final class WebApi {
     if (workspace.message(parent).isEmpty()) {
       throw new Refusal("thread_not_found");
     }
-    List<SlackMessage> found =
+    List<ChannelMessage> found =
         workspace.messages().stream()
             .filter(m -> m.ts().equals(parent) || m.thread().filter(parent::equals).isPresent())
             .toList();
     return page(in, found);
   }
 
-  private Map<String, Object> page(SortedMap<String, String> in, List<SlackMessage> found)
+  private Map<String, Object> page(SortedMap<String, String> in, List<ChannelMessage> found)
       throws Refusal {
     boolean inclusive = flag(in, "inclusive");
     String oldest = in.getOrDefault("oldest", "0");
     String latest = in.getOrDefault("latest", "9999999999.999999");
-    List<SlackMessage> within =
+    List<ChannelMessage> within =
         found.stream()
             .filter(
                 m ->
@@ -225,7 +225,7 @@ final class WebApi {
     return Optional.of(metadata);
   }
 
-  static Map<String, Object> json(SlackMessage message, boolean metadata) {
+  static Map<String, Object> json(ChannelMessage message, boolean metadata) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("type", "message");
     json.put("user", "U0TASUKI");

@@ -21,7 +21,7 @@ final class Workspace {
   private static final Duration RESPONSE = Duration.ofMinutes(30);
 
   private final Clock clock;
-  private final SequencedMap<String, SlackMessage> messages = new LinkedHashMap<>();
+  private final SequencedMap<String, ChannelMessage> messages = new LinkedHashMap<>();
   private final List<EphemeralMessage> ephemerals = new ArrayList<>();
   private final List<SlackCall> calls = new ArrayList<>();
   private final Map<String, Trigger> triggers = new HashMap<>();
@@ -38,19 +38,19 @@ final class Workspace {
 
   private record Response(String user, Instant until, int left) {}
 
-  synchronized SlackMessage post(
+  synchronized ChannelMessage post(
       Optional<String> thread,
       boolean broadcast,
       String text,
       List<Map<String, Object>> blocks,
       Optional<Map<String, Object>> metadata) {
-    SlackMessage message = new SlackMessage(ts(), thread, broadcast, text, blocks, metadata, 0);
+    ChannelMessage message = new ChannelMessage(ts(), thread, broadcast, text, blocks, metadata, 0);
     messages.put(message.ts(), message);
     changed();
     return message;
   }
 
-  synchronized void put(SlackMessage message) {
+  synchronized void put(ChannelMessage message) {
     messages.put(message.ts(), message);
     changed();
   }
@@ -60,11 +60,11 @@ final class Workspace {
     return messages.remove(ts) != null;
   }
 
-  synchronized Optional<SlackMessage> message(String ts) {
+  synchronized Optional<ChannelMessage> message(String ts) {
     return Optional.ofNullable(messages.get(ts));
   }
 
-  synchronized List<SlackMessage> messages() {
+  synchronized List<ChannelMessage> messages() {
     return List.copyOf(messages.values());
   }
 

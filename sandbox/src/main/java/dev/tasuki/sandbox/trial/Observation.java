@@ -23,7 +23,7 @@ final class Observation {
 
   Observed of(TrialRun.Left left, List<String> more) {
     Optional<RunView> view = left.view();
-    List<Ledger.Done> done = left.ledger().done();
+    List<CaseLog.Done> done = left.ledger().done();
     List<String> troubles = new ArrayList<>(left.ledger().troubles());
     troubles.addAll(more);
     return new Observed(
@@ -31,7 +31,10 @@ final class Observation {
         view.map(Observation::message).orElse(""),
         paths(done, StepPath.Role.BODY, true),
         undone(done, view),
-        done.stream().filter(one -> is(one, StepPath.Role.FINALLY)).map(Ledger.Done::path).toList(),
+        done.stream()
+            .filter(one -> is(one, StepPath.Role.FINALLY))
+            .map(CaseLog.Done::path)
+            .toList(),
         left.ledger().asked(),
         paths(done, StepPath.Role.BODY, false).stream().distinct().toList(),
         view.map(seen -> changes(seen, UndoState.DEBT)).orElse(List.of()),
@@ -44,25 +47,25 @@ final class Observation {
         inputs(done));
   }
 
-  private static SortedMap<String, SortedMap<String, Object>> inputs(List<Ledger.Done> done) {
+  private static SortedMap<String, SortedMap<String, Object>> inputs(List<CaseLog.Done> done) {
     SortedMap<String, SortedMap<String, Object>> inputs = new TreeMap<>();
     done.forEach(one -> inputs.put(one.path(), one.input()));
     return inputs;
   }
 
-  private boolean is(Ledger.Done one, StepPath.Role role) {
+  private boolean is(CaseLog.Done one, StepPath.Role role) {
     return paths.find(one.path()).filter(path -> path.role() == role).isPresent();
   }
 
-  private List<String> paths(List<Ledger.Done> done, StepPath.Role role, boolean change) {
+  private List<String> paths(List<CaseLog.Done> done, StepPath.Role role, boolean change) {
     return done.stream()
         .filter(one -> one.change() == change && is(one, role))
-        .map(Ledger.Done::path)
+        .map(CaseLog.Done::path)
         .toList();
   }
 
   /** In the order in which their undos ran. */
-  private List<String> undone(List<Ledger.Done> done, Optional<RunView> view) {
+  private List<String> undone(List<CaseLog.Done> done, Optional<RunView> view) {
     List<String> complete = view.map(seen -> changes(seen, UndoState.UNDONE)).orElse(List.of());
     return done.stream()
         .filter(one -> is(one, StepPath.Role.UNDO))

@@ -32,7 +32,7 @@ final class PlayedAnswers {
   private final List<String> groups;
   private final SpokenTo spokenTo;
   private final PlayedHands hands;
-  private final Ledger ledger;
+  private final CaseLog ledger;
   private final Runnable stop;
   private int clicks;
 
@@ -43,7 +43,7 @@ final class PlayedAnswers {
    * @param stop ends the run at once, since the case has failed
    */
   PlayedAnswers(
-      List<String> groups, SpokenTo spokenTo, PlayedHands hands, Ledger ledger, Runnable stop) {
+      List<String> groups, SpokenTo spokenTo, PlayedHands hands, CaseLog ledger, Runnable stop) {
     this.groups = groups;
     this.spokenTo = spokenTo;
     this.hands = hands;

@@ -52,7 +52,7 @@ final class PlayedHands implements DynamicActivity {
   private final StepPaths paths;
   private final OutputsRead read;
   private final Script script;
-  private final Ledger ledger;
+  private final CaseLog ledger;
   private final RunPaths runs;
   private final Runnable stop;
 
@@ -64,7 +64,8 @@ final class PlayedHands implements DynamicActivity {
    *
    * @param stop ends the run at once, since the case has failed
    */
-  PlayedHands(PinnedRunbook runbook, TrialCase trial, RunPaths runs, Ledger ledger, Runnable stop) {
+  PlayedHands(
+      PinnedRunbook runbook, TrialCase trial, RunPaths runs, CaseLog ledger, Runnable stop) {
     this.runbook = runbook;
     this.runs = runs;
     this.target = trial.target();

@@ -25,7 +25,7 @@ final class PlayedPeople {
   private final PlayedAnswers answers;
   private final TrialClock clock;
   private final RunPaths runs;
-  private final Ledger ledger;
+  private final CaseLog ledger;
 
   private final Runnable stop;
   private final List<PersonAct> left;
@@ -48,7 +48,7 @@ final class PlayedPeople {
       PlayedAnswers answers,
       TrialClock clock,
       RunPaths runs,
-      Ledger ledger,
+      CaseLog ledger,
       Runnable stop,
       String run) {
     this.run = run;

@@ -39,7 +39,7 @@ final class TrialRun {
 
   private final PinnedRunbook runbook;
   private final TrialCase trial;
-  private final Ledger ledger = new Ledger();
+  private final CaseLog ledger = new CaseLog();
   private final String id;
   private final RunPaths runs;
   private final Map<String, RunView> views = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ final class TrialRun {
    * @param histories of the run and its children
    */
   record Left(
-      Ledger ledger,
+      CaseLog ledger,
       Optional<RunView> view,
       Optional<RunOutcome> outcome,
       List<WorkflowExecutionHistory> histories) {}

@@ -35,7 +35,7 @@ final class TrialRunner implements AutoCloseable {
     if (trial.alert().isPresent()) {
       long begin = System.nanoTime();
       List<Finding> findings =
-          Comparison.of(trial, AskedTriggers.of(runbook, trial, trial.alert().get()));
+          CaseComparison.of(trial, AskedTriggers.of(runbook, trial, trial.alert().get()));
       return new CaseResult(
           trial, Optional.empty(), findings, Duration.ofNanos(System.nanoTime() - begin));
     }
@@ -55,7 +55,7 @@ final class TrialRunner implements AutoCloseable {
     return new CaseResult(
         trial,
         seen.view(),
-        Comparison.of(trial, seen),
+        CaseComparison.of(trial, seen),
         Duration.ofNanos(System.nanoTime() - begin));
   }
 

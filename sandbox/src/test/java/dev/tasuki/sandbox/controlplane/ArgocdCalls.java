@@ -22,7 +22,7 @@ final class ArgocdCalls {
 
   private final Shop shop;
   private final ScriptedArgo argo;
-  private final Hands hands;
+  private final HandsOnCluster hands;
 
   ArgocdCalls(Shop shop) {
     this.shop = shop;
@@ -41,7 +41,7 @@ final class ArgocdCalls {
     return argo;
   }
 
-  Hands hands() {
+  HandsOnCluster hands() {
     return hands;
   }
 

@@ -22,7 +22,7 @@ class CertificateHandsIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands hands;
+  private HandsOnCluster hands;
   private CustomResources certificates;
 
   @BeforeEach

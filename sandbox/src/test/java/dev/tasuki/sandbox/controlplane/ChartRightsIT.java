@@ -58,7 +58,7 @@ class ChartRightsIT {
     shop.awaitRunning(2);
     shop.awaitBudget("tasuki-worker-default", 1);
     shop.awaitBudget("tasuki-starter", 1);
-    try (Hands hands = Hands.of(logins)) {
+    try (HandsOnCluster hands = HandsOnCluster.of(logins)) {
       hands.act(CordonNode.CONTRACT, new CordonNode.Input(shop.node(1)));
       DrainNode.Output drained =
           hands.output(
@@ -77,37 +77,37 @@ class ChartRightsIT {
   }
 
   /** A token as a kubelet asks for it, for a pod of that account. */
-  private Access account(String name) {
+  private ApiAccess account(String name) {
     String path =
         "/api/v1/namespaces/%s/serviceaccounts/%s/token".formatted(shop.namespace(), name);
     return by(
         new ApiServer(shop.plane().admin())
-            .create(path, Manifests.tokenRequest(3600))
+            .create(path, ControlPlaneObjects.tokenRequest(3600))
             .at("/status/token")
             .asText());
   }
 
   /** The token that the worker finds in a file. */
-  private Access changes() {
+  private ApiAccess changes() {
     var secret = shop.client().secrets().inNamespace(shop.namespace()).withName("tasuki-changes");
     shop.await(() -> secret.get().getData() != null && secret.get().getData().containsKey("token"));
     byte[] token = Base64.getDecoder().decode(secret.get().getData().get("token"));
     return by(new String(token, StandardCharsets.US_ASCII));
   }
 
-  private Access by(String token) {
-    Access admin = shop.plane().admin();
-    return new Access(admin.url(), admin.certificateAuthority(), token);
+  private ApiAccess by(String token) {
+    ApiAccess admin = shop.plane().admin();
+    return new ApiAccess(admin.url(), admin.certificateAuthority(), token);
   }
 
   /** What it may beyond every other account, such as {@code list nodes}. */
-  private Set<String> rights(Access identity) {
+  private Set<String> rights(ApiAccess identity) {
     Set<String> rights = may(identity);
     rights.removeAll(may(account("default")));
     return rights;
   }
 
-  private static Set<String> may(Access identity) {
+  private static Set<String> may(ApiAccess identity) {
     JsonNode rules =
         new ApiServer(identity)
             .create(

@@ -36,7 +36,7 @@ class ClusterCheckupIT {
         Library.load(List.of(), StandardCatalogue.get()).find(RUNBOOK).orElseThrow().calls());
   }
 
-  private List<Diagnosis> look(Access reads, Access changes) throws IOException {
+  private List<Diagnosis> look(ApiAccess reads, ApiAccess changes) throws IOException {
     Cluster cluster =
         new Cluster(
             "real", "test", "", "", "", by(reads), Optional.of(by(changes)), Optional.empty());
@@ -47,14 +47,14 @@ class ClusterCheckupIT {
     }
   }
 
-  private ClusterAccess by(Access identity) throws IOException {
+  private ClusterAccess by(ApiAccess identity) throws IOException {
     Path file = Files.createTempFile(folder, "kubeconfig", "");
     return ClusterAccess.of(
         new Login.Kubeconfig(
             Optional.of(Files.writeString(file, identity.kubeconfig("c"))), Optional.empty()));
   }
 
-  private static Access identity(String name, List<Rbac> rights) {
+  private static ApiAccess identity(String name, List<Rbac> rights) {
     return SharedControlPlane.running().identity(name, rights);
   }
 
@@ -74,8 +74,8 @@ class ClusterCheckupIT {
 
   @Test
   void whoLacksARightAndWhoMayGiveHimselfEveryOneIsTold() throws IOException {
-    Access weak = identity("weak", List.of(new Rbac("", "pods", List.of("list"))));
-    Access strong =
+    ApiAccess weak = identity("weak", List.of(new Rbac("", "pods", List.of("list"))));
+    ApiAccess strong =
         identity(
             "strong",
             List.of(

@@ -52,7 +52,7 @@ class ClusterReadsIT {
     event("two", "BackOff", "Warning", 4, Duration.ofMinutes(10));
     event("three", "Pulled", "Normal", 1, Duration.ofMinutes(5));
     event("old", "Killing", "Normal", 1, Duration.ofHours(3));
-    Hands hands = staff.hire(Events.CONTRACT);
+    HandsOnCluster hands = staff.hire(Events.CONTRACT);
     Events.Output all =
         hands.output(
             Events.CONTRACT,
@@ -75,13 +75,13 @@ class ClusterReadsIT {
 
   @Test
   void theHungriestPodsComeFirstAndWithoutAMetricsServerItSaysSo() {
-    Hands ofNodes = staff.hire(Top.CONTRACT, Map.of("of", "nodes"));
+    HandsOnCluster ofNodes = staff.hire(Top.CONTRACT, Map.of("of", "nodes"));
     assertThatThrownBy(() -> ofNodes.act(Top.CONTRACT, new Top.Input("nodes", "", "", false)))
         .hasMessageContaining("serves no metrics API");
     CustomResources.install(shop, "metrics-crds.yaml", "metrics.k8s.io/v1beta1", "PodMetrics");
     use("small", "100m", "2Gi");
     use("large", "2", "64Mi");
-    Hands hands = staff.hire(Top.CONTRACT, Map.of("of", "pods"));
+    HandsOnCluster hands = staff.hire(Top.CONTRACT, Map.of("of", "pods"));
     Top.Output byCpu = top(hands, false);
 
     assertThat(byCpu.items()).extracting(Top.Use::name).containsExactly("large", "small");
@@ -92,7 +92,7 @@ class ClusterReadsIT {
         .containsExactly("small", "large");
   }
 
-  private Top.Output top(Hands hands, boolean byMemory) {
+  private Top.Output top(HandsOnCluster hands, boolean byMemory) {
     return hands.output(Top.CONTRACT, new Top.Input("pods", shop.namespace(), "", byMemory));
   }
 
@@ -130,7 +130,8 @@ class ClusterReadsIT {
     shop.awaitRunning(1);
     written(600, "<b>${x}</b> password=hunter2 done");
     PayloadStore store = new PayloadMemory();
-    Hands hands = staff.hire(Hands.permissions(PodLogs.CONTRACT), Works.of(1, Optional.of(store)));
+    HandsOnCluster hands =
+        staff.hire(HandsOnCluster.permissions(PodLogs.CONTRACT), Works.of(1, Optional.of(store)));
     PodLogs.Output output = hands.output(PodLogs.CONTRACT, logs("api-1", ""));
 
     assertThat(output.cut()).isTrue();

@@ -63,12 +63,13 @@ class ContainerHandsIT {
         command("mark", false, "mktemp", "-p", "/[A-Za-z0-9/_.-]{1,200}"));
   }
 
-  private Hands executing() {
-    return staff.hire(Hands.permissions(Exec.CONTRACT, Map.of("again", Exec.NEVER)), works(1));
+  private HandsOnCluster executing() {
+    return staff.hire(
+        HandsOnCluster.permissions(Exec.CONTRACT, Map.of("again", Exec.NEVER)), works(1));
   }
 
-  private Hands debugging() {
-    return staff.hire(Hands.permissions(DebugPod.CONTRACT), works(1));
+  private HandsOnCluster debugging() {
+    return staff.hire(HandsOnCluster.permissions(DebugPod.CONTRACT), works(1));
   }
 
   private Exec.Input exec(String command, String again, String... args) {
@@ -84,7 +85,7 @@ class ContainerHandsIT {
     return attempt.input(Map.of("again", again));
   }
 
-  private Exec.Output run(Hands hands, String command, String... args) {
+  private Exec.Output run(HandsOnCluster hands, String command, String... args) {
     return hands.output(Exec.CONTRACT, exec(command, Exec.NEVER, args), ungated());
   }
 
@@ -109,7 +110,7 @@ class ContainerHandsIT {
 
   @Test
   void aCommandRunsOnceAndItsWordsAndExitCodeAreTold() throws IOException {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Input mark = exec("mark", Exec.NEVER, "-p", marks.toString());
     Look look = hands.look(Exec.CONTRACT, mark, ungated());
     assertThat(look.fidelity()).isEqualTo(Fidelity.NONE);
@@ -128,7 +129,7 @@ class ContainerHandsIT {
 
   @Test
   void argumentsArriveAsTheyAreAndSecretsAreMasked() {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     assertThat(run(hands, "say", "a b&c=d+e %f").output().text()).isEqualTo("a b&c=d+e %f\n");
     assertThat(run(hands, "say", "password=hunter").output().text()).isEqualTo("password=***\n");
   }
@@ -136,7 +137,7 @@ class ContainerHandsIT {
   /** kwok tells no exit codes but 0; {@code ExecSocketTest} has those of a kubelet. */
   @Test
   void anEndWithoutAnExitCodeIsAnUnknownOutcome() {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     assertRefused(
         RunbookError.OUTCOME_UNKNOWN,
         () -> run(hands, "list", "/nowhere-here"),
@@ -145,7 +146,7 @@ class ContainerHandsIT {
 
   @Test
   void outputIsBoundedAndWhatWasReadOfItIsStored() throws Exception {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Output output = run(hands, "count", "99999");
 
     assertThat(output.succeeded()).isTrue();
@@ -161,7 +162,7 @@ class ContainerHandsIT {
         .isEqualTo(Repeat.ASK);
     assertThat(Exec.CONTRACT.facts(new TreeMap<>(Map.of("again", Exec.SAFE))).repeat())
         .isEqualTo(Repeat.SAFE);
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Input mark = exec("mark", Exec.NEVER, "-p", marks.toString());
     assertRefused(
         RunbookError.FENCED, () -> hands.act(Exec.CONTRACT, mark, ungated().lostAfter(0)), "lost");
@@ -179,7 +180,7 @@ class ContainerHandsIT {
 
   @Test
   void aCommandThatTakesTooLongHasAnUnknownOutcome() {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Input slow =
         new Exec.Input(
             "wait",
@@ -197,7 +198,7 @@ class ContainerHandsIT {
 
   @Test
   void aCommandInAnotherPodOrWithOtherArgumentsThanWereApprovedDoesNotRun() throws IOException {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Input mark = exec("mark", Exec.NEVER, "-p", marks.toString());
     RealAttempt approved =
         again(RealAttempt.approved(hands.look(Exec.CONTRACT, mark, ungated()).facts()), Exec.NEVER);
@@ -210,7 +211,7 @@ class ContainerHandsIT {
 
   @Test
   void whatTheConfigurationDoesNotListDoesNotRun() throws IOException {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     assertRefused(RunbookError.NOT_LISTED, () -> run(hands, "shell"), "no command \"shell\"");
     assertRefused(
         RunbookError.NOT_LISTED, () -> run(hands, "mark", "-p", marks + ";id"), "do not fit");
@@ -234,7 +235,7 @@ class ContainerHandsIT {
 
   @Test
   void aContainerThatIsNotThereTakesNoCommand() {
-    Hands hands = executing();
+    HandsOnCluster hands = executing();
     Exec.Input other =
         new Exec.Input(
             "say",
@@ -256,7 +257,7 @@ class ContainerHandsIT {
 
   @Test
   void aContainerForDebuggingIsAddedOnce() {
-    Hands hands = debugging();
+    HandsOnCluster hands = debugging();
     Look look = hands.look(DebugPod.CONTRACT, debug("tools", "capture"));
     assertThat(look.effects().getFirst()).contains("tools@sha256:0");
     assertThat(added()).as("a look adds nothing").isEmpty();
@@ -287,7 +288,7 @@ class ContainerHandsIT {
 
   @Test
   void aPodThatTookTheNameSinceTheApprovalGetsNoContainer() {
-    Hands hands = debugging();
+    HandsOnCluster hands = debugging();
     Look look = hands.look(DebugPod.CONTRACT, debug("tools"));
     replacePod();
 
@@ -299,7 +300,7 @@ class ContainerHandsIT {
 
   @Test
   void anImageThatIsNotForDebuggingIsNotPutIntoAPod() {
-    Hands hands = debugging();
+    HandsOnCluster hands = debugging();
     assertRefused(
         RunbookError.NOT_LISTED,
         () -> hands.act(DebugPod.CONTRACT, debug("plain")),
@@ -316,12 +317,12 @@ class ContainerHandsIT {
     shop.edit(
         shop.pod("db"),
         pod -> pod.getMetadata().getLabels().put("app.kubernetes.io/part-of", "tasuki"));
-    Hands executing = executing();
+    HandsOnCluster executing = executing();
     assertRefused(
         RunbookError.TARGET_UNTOUCHABLE,
         () -> run(executing, "say", "hello"),
         "may-change: [tasuki]");
-    Hands debugging = debugging();
+    HandsOnCluster debugging = debugging();
     assertRefused(
         RunbookError.TARGET_UNTOUCHABLE,
         () -> debugging.look(DebugPod.CONTRACT, debug("tools", "capture")),

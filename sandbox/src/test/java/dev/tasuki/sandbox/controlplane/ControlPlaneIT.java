@@ -80,7 +80,7 @@ class ControlPlaneIT {
 
   @Test
   void anIdentityMayDoExactlyWhatItWasGiven() {
-    Access access =
+    ApiAccess access =
         shop.plane()
             .identity("reader", List.of(new Permission.Rbac("", "nodes", List.of("get", "list"))));
 

@@ -25,7 +25,7 @@ class CordonHandsIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands hands;
+  private HandsOnCluster hands;
   private CordonNode.Input node;
 
   @BeforeEach
@@ -136,7 +136,7 @@ class CordonHandsIT {
 
   @Test
   void whoMayOnlyReadIsDeniedAndToldWhat() {
-    Hands reading = staff.hire(List.of(new Permission.Rbac("", "nodes", List.of("get"))));
+    HandsOnCluster reading = staff.hire(List.of(new Permission.Rbac("", "nodes", List.of("get"))));
     assertThatThrownBy(() -> reading.act(CordonNode.CONTRACT, node))
         .satisfies(
             thrown ->

@@ -39,7 +39,7 @@ class DecideCsrHandIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands hands;
+  private HandsOnCluster hands;
 
   @BeforeEach
   void hire() {

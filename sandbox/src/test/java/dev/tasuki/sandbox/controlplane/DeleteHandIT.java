@@ -26,7 +26,7 @@ class DeleteHandIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands hands;
+  private HandsOnCluster hands;
 
   @BeforeEach
   void open() {

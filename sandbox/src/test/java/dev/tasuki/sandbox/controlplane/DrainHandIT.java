@@ -26,7 +26,7 @@ class DrainHandIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(2);
   private final Staff staff = shop.staff();
 
-  private Hands hands;
+  private HandsOnCluster hands;
 
   @BeforeEach
   void open() {

@@ -46,7 +46,7 @@ class FaultsIT {
 
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private ApiProxy proxy;
-  private Hands hands;
+  private HandsOnCluster hands;
   private String prefix;
 
   @BeforeEach
@@ -54,7 +54,7 @@ class FaultsIT {
     ControlPlane plane = shop.plane();
     proxy = ApiProxy.start(plane.admin(), 0);
     prefix = shop.namespace() + "-of";
-    hands = Hands.of(proxy.by(plane.admin()));
+    hands = HandsOnCluster.of(proxy.by(plane.admin()));
   }
 
   @AfterEach

@@ -29,7 +29,7 @@ class HostileObjectsIT {
       "</pre><script>alert(1)</script> [x](javascript:y) ${steps.x} <!channel> \u001b[2J\u202e";
 
   @RegisterExtension private static final Shop SHOP = Shop.withNodes(0);
-  private static Hands hands;
+  private static HandsOnCluster hands;
 
   @BeforeAll
   static void open() {

@@ -72,7 +72,7 @@ class HundredPodsIT {
   void bothLeaveTheSameThoughOursIsLostThreeTimesOnTheWay() throws Exception {
     furnish(theirs);
     furnish(ours);
-    Hands hands = ours.staff().hireAdmin();
+    HandsOnCluster hands = ours.staff().hireAdmin();
     turnToTheSecondNode(theirs);
     turnToTheSecondNode(ours);
     Kubectl kubectl = Kubectl.of(ours.plane(), folder);

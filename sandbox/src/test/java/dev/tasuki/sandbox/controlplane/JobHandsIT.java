@@ -36,8 +36,8 @@ class JobHandsIT {
   private final Staff staff = shop.staff();
   private final PayloadStore store = new PayloadMemory();
 
-  private Hands running() {
-    return staff.hire(Hands.permissions(RunJob.CONTRACT), Works.of(1, Optional.of(store)));
+  private HandsOnCluster running() {
+    return staff.hire(HandsOnCluster.permissions(RunJob.CONTRACT), Works.of(1, Optional.of(store)));
   }
 
   private RunJob.Input job(String... args) {
@@ -93,7 +93,7 @@ class JobHandsIT {
   void aJobRunsOnceAndItsWordsAreReadMasked() {
     shop.restricted();
     SharedControlPlane.containersWrote("release upgraded\npassword=hunter2 done\n");
-    Hands hands = running();
+    HandsOnCluster hands = running();
     Look look = hands.look(RunJob.CONTRACT, job("upgrade", "shop"));
     assertThat(look.effects().toString()).contains("tools@sha256:0", "[upgrade, shop]");
     assertThat(jobs()).as("a look makes nothing").isEmpty();
@@ -117,7 +117,7 @@ class JobHandsIT {
   @Test
   void whatIsWrittenAtLengthGoesToTheStoreAndItsEndIntoTheAnswer() throws Exception {
     SharedControlPlane.containersWrote("a line of the log\n".repeat(3_000) + "the last line");
-    Hands hands = running();
+    HandsOnCluster hands = running();
     RunJob.Output output = hands.output(RunJob.CONTRACT, job());
 
     assertThat(output.log().text()).endsWith("the last line\n").hasSize(TAIL);
@@ -131,7 +131,7 @@ class JobHandsIT {
 
   @Test
   void aJobOfALostAttemptIsFoundAgainAndItsExitCodeIsTold() {
-    Hands hands = running();
+    HandsOnCluster hands = running();
     RealAttempt first = RealAttempt.ungated();
     Attempt lost = new PacedAttempt(first, () -> {}).lostAfter(1);
     assertRefused(
@@ -152,7 +152,7 @@ class JobHandsIT {
 
   @Test
   void aJobOfThatNameThatIsAnotherOneIsLeftAlone() {
-    Hands hands = running();
+    HandsOnCluster hands = running();
     String token = RealAttempt.ungated().call().token();
     shop.client()
         .resource(
@@ -185,7 +185,7 @@ class JobHandsIT {
 
   @Test
   void aJobThatWouldBeMadeOfSomethingElseNowIsNotTakenOver() {
-    Hands hands = running();
+    HandsOnCluster hands = running();
     assertThat(hands.output(RunJob.CONTRACT, job("a")).succeeded()).isTrue();
 
     assertRefused(
@@ -196,7 +196,7 @@ class JobHandsIT {
 
   @Test
   void aJobHasATokenOnlyOfAnAccountThatIsAskedFor() {
-    Hands hands = running();
+    HandsOnCluster hands = running();
     RunJob.Input input = of("tools", "default");
     assertThat(hands.output(RunJob.CONTRACT, input).succeeded()).isTrue();
 
@@ -211,7 +211,8 @@ class JobHandsIT {
   @Test
   void anImageOfAnotherDigestThanWasApprovedIsNotRun() {
     Look look = running().look(RunJob.CONTRACT, job());
-    Hands hands = staff.hire(Hands.permissions(RunJob.CONTRACT), Works.of(2, Optional.empty()));
+    HandsOnCluster hands =
+        staff.hire(HandsOnCluster.permissions(RunJob.CONTRACT), Works.of(2, Optional.empty()));
     assertStale(
         () -> hands.act(RunJob.CONTRACT, job(), RealAttempt.approved(look.facts())), "image");
     assertThat(jobs()).isEmpty();
@@ -219,7 +220,7 @@ class JobHandsIT {
 
   @Test
   void whatTheConfigurationDoesNotListIsNotRun() {
-    Hands hands = running();
+    HandsOnCluster hands = running();
     RunJob.Input elsewhere =
         new RunJob.Input("tools", "kube-system", List.of(), "", Duration.ofMinutes(1), 100, 64);
     Attempt attempt = RealAttempt.ungated();
@@ -242,15 +243,16 @@ class JobHandsIT {
     return new NetCheck.Input("tools", shop.namespace(), List.of(targets), Duration.ofMinutes(1));
   }
 
-  private Hands checking(int digit) {
-    return staff.hire(Hands.permissions(NetCheck.CONTRACT), Works.of(digit, Optional.of(store)));
+  private HandsOnCluster checking(int digit) {
+    return staff.hire(
+        HandsOnCluster.permissions(NetCheck.CONTRACT), Works.of(digit, Optional.of(store)));
   }
 
   @Test
   void everyTargetIsAskedByAContainerOfOneJobWithoutAShell() {
     shop.restricted();
     SharedControlPlane.containersWrote("200 0.012s");
-    Hands hands = checking(1);
+    HandsOnCluster hands = checking(1);
     NetCheck.Input input =
         check(
             "dns://api.shop.svc",
@@ -275,7 +277,7 @@ class JobHandsIT {
 
   @Test
   void whatCannotBeReachedIsTheAnswerAlsoAfterALostAttempt() {
-    Hands hands = checking(1);
+    HandsOnCluster hands = checking(1);
     NetCheck.Input input = check("dns://held.example");
     RealAttempt first = RealAttempt.ungated();
     Attempt lost = new PacedAttempt(first, () -> {}).lostAfter(0);
@@ -292,7 +294,7 @@ class JobHandsIT {
 
   @Test
   void noCheckOfAnotherImageThanWasApprovedOrOfWhatIsNoTarget() {
-    Hands hands = checking(1);
+    HandsOnCluster hands = checking(1);
     Look look = hands.look(NetCheck.CONTRACT, check("dns://api.shop.svc"));
     assertRefused(
         RunbookError.INPUT_INVALID,
@@ -304,7 +306,7 @@ class JobHandsIT {
         RunbookError.NOT_LISTED,
         () -> hands.act(NetCheck.CONTRACT, other),
         "it lists: plain, tools");
-    Hands others = checking(2);
+    HandsOnCluster others = checking(2);
     assertStale(
         () ->
             others.act(

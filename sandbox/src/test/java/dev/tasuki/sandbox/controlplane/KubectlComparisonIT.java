@@ -25,7 +25,7 @@ class KubectlComparisonIT {
   @RegisterExtension private final Shop ours = Shop.withNodes(2);
   @TempDir private Path folder;
 
-  private Hands hands;
+  private HandsOnCluster hands;
   private Kubectl kubectl;
 
   @BeforeEach

@@ -23,8 +23,9 @@ final class ListedPods {
    * @param arguments URL, a file with the authority, a token, and a label selector
    */
   public static void main(String[] arguments) throws IOException {
-    Access access = new Access(arguments[0], Files.readString(Path.of(arguments[1])), arguments[2]);
-    try (Hands hands = Hands.of(access)) {
+    ApiAccess access =
+        new ApiAccess(arguments[0], Files.readString(Path.of(arguments[1])), arguments[2]);
+    try (HandsOnCluster hands = HandsOnCluster.of(access)) {
       var _ = list(hands, arguments[3]);
       long began = System.nanoTime();
       int count = list(hands, arguments[3]);
@@ -33,7 +34,7 @@ final class ListedPods {
     }
   }
 
-  private static int list(Hands hands, String selector) {
+  private static int list(HandsOnCluster hands, String selector) {
     return hands
         .output(
             ListObjects.CONTRACT,

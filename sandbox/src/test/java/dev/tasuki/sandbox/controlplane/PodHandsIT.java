@@ -57,7 +57,7 @@ class PodHandsIT {
     job();
     shop.await(
         () -> shop.pods().stream().filter(pod -> phase(pod).equals("Succeeded")).count() == 2);
-    Hands hands = staff.hire(PrunePods.CONTRACT);
+    HandsOnCluster hands = staff.hire(PrunePods.CONTRACT);
     Look look = hands.look(PrunePods.CONTRACT, prune(false));
     assertThat(look.facts()).containsEntry(PrunePods.PODS, List.of("evicted-1", "evicted-2"));
     assertThat(look.effects()).anyMatch(line -> line.contains("evicted-1: Failed, Evicted"));
@@ -83,7 +83,7 @@ class PodHandsIT {
   @Test
   void onePodMoreVoidsTheApprovalAndOneThatIsTooYoungStays() {
     shop.endedPod("evicted-1", "Failed");
-    Hands hands = staff.hire(PrunePods.CONTRACT);
+    HandsOnCluster hands = staff.hire(PrunePods.CONTRACT);
     Look look = hands.look(PrunePods.CONTRACT, prune(false));
     shop.endedPod("evicted-2", "Failed");
 
@@ -121,7 +121,7 @@ class PodHandsIT {
   @Test
   void aPodIsForgottenOnlyWhereItsNodeIsNotReadyAndOnlyByItsUid() {
     String uid = held();
-    Hands hands = staff.hire(ForceDeletePod.CONTRACT);
+    HandsOnCluster hands = staff.hire(ForceDeletePod.CONTRACT);
     assertThatThrownBy(() -> hands.look(ForceDeletePod.CONTRACT, forget(uid)))
         .hasMessageContaining("says that it is ready");
     assertThatThrownBy(() -> hands.act(ForceDeletePod.CONTRACT, forget(uid)))
@@ -152,7 +152,7 @@ class PodHandsIT {
   void anotherNodeOfThatNameVoidsTheApproval() {
     String uid = held();
     nodeIsIll();
-    Hands hands = staff.hire(ForceDeletePod.CONTRACT);
+    HandsOnCluster hands = staff.hire(ForceDeletePod.CONTRACT);
     SortedMap<String, Object> facts =
         new TreeMap<>(hands.look(ForceDeletePod.CONTRACT, forget(uid)).facts());
     facts.put("nodeUid", "another");
@@ -171,7 +171,7 @@ class PodHandsIT {
     return attempt.input(Map.of("kind", KIND));
   }
 
-  private Hands settingResources() {
+  private HandsOnCluster settingResources() {
     return staff.hire(SetResources.CONTRACT, Map.of("kind", KIND));
   }
 
@@ -187,7 +187,7 @@ class PodHandsIT {
   @Test
   void resourcesAreSetOnceKnowWhatWasBeforeAndCanBeGivenBack() {
     shop.deployment("api", 1);
-    Hands hands = settingResources();
+    HandsOnCluster hands = settingResources();
     SetResources.Input raise = memory("256Mi", "512Mi", false);
     Look look = hands.look(SetResources.CONTRACT, raise, constant(RealAttempt.ungated()));
     assertThat(look.effects().getFirst()).contains("limits.memory 512Mi");
@@ -215,9 +215,9 @@ class PodHandsIT {
         .hasMessageContaining("is to set nothing");
   }
 
-  private Hands twoPodsWithLimits() {
+  private HandsOnCluster twoPodsWithLimits() {
     shop.deployment("api", 2);
-    Hands hands = settingResources();
+    HandsOnCluster hands = settingResources();
     hands.act(
         SetResources.CONTRACT, memory("256Mi", "512Mi", false), constant(RealAttempt.ungated()));
     shop.await(
@@ -238,7 +238,7 @@ class PodHandsIT {
 
   @Test
   void inPlaceThePodsAreChangedAndTheTemplateIsNot() {
-    Hands hands = twoPodsWithLimits();
+    HandsOnCluster hands = twoPodsWithLimits();
     SetResources.Input raise = memory("", "1Gi", true);
     Look look = hands.look(SetResources.CONTRACT, raise, constant(RealAttempt.ungated()));
     RealAttempt first = constant(RealAttempt.approved(look.facts())).lostAfter(1);
@@ -257,7 +257,7 @@ class PodHandsIT {
 
   @Test
   void whatThePodsHadBeforeIsKnownAfterAConflictHalfWay() {
-    Hands hands = twoPodsWithLimits();
+    HandsOnCluster hands = twoPodsWithLimits();
     String second =
         shop.pods().stream().map(pod -> pod.getMetadata().getName()).sorted().toList().getLast();
     RealAttempt attempt =
@@ -278,7 +278,7 @@ class PodHandsIT {
   @Test
   void resourcesThatSomebodyElseHasChangedVoidTheApproval() {
     shop.deployment("api", 1);
-    Hands hands = settingResources();
+    HandsOnCluster hands = settingResources();
     Look look =
         hands.look(
             SetResources.CONTRACT, memory("", "512Mi", false), constant(RealAttempt.ungated()));

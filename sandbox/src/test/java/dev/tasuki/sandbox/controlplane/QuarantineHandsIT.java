@@ -31,7 +31,7 @@ class QuarantineHandsIT {
     shop.awaitRunning(1);
     String suspect = shop.pods().getFirst().getMetadata().getName();
     Map<String, String> labels = shop.pods().getFirst().getMetadata().getLabels();
-    Hands hands = staff.hire(QuarantinePods.CONTRACT, ReleasePods.CONTRACT);
+    HandsOnCluster hands = staff.hire(QuarantinePods.CONTRACT, ReleasePods.CONTRACT);
     Look look = hands.look(QuarantinePods.CONTRACT, cutOff(suspect));
     assertThat(look.effects()).anyMatch(line -> line.contains("ReplicaSet/api"));
     assertThat(shop.pod(suspect).get().getMetadata().getLabels()).isEqualTo(labels);
@@ -85,7 +85,7 @@ class QuarantineHandsIT {
   void aPolicyThatLeavesQuarantinedPodsConnectedIsShownFirst() {
     shop.barePod("suspect", 1, "", "");
     shop.awaitRunning(1);
-    Hands hands = staff.hire(QuarantinePods.CONTRACT);
+    HandsOnCluster hands = staff.hire(QuarantinePods.CONTRACT);
     // Denies: it lets nothing through that the quarantine stops.
     policy("deny-all", "podSelector: {}, policyTypes: [ Ingress, Egress ]");
     policy("of-the-app", "podSelector: { matchLabels: { app: api } }, ingress: [ {} ]");
@@ -117,7 +117,7 @@ class QuarantineHandsIT {
   void anotherPodOfThatNameVoidsTheApprovalOfAQuarantine() {
     shop.barePod("suspect", 1, "", "");
     shop.awaitRunning(1);
-    Hands hands = staff.hire(QuarantinePods.CONTRACT, ReleasePods.CONTRACT);
+    HandsOnCluster hands = staff.hire(QuarantinePods.CONTRACT, ReleasePods.CONTRACT);
     Look look = hands.look(QuarantinePods.CONTRACT, cutOff("suspect"));
     Look release =
         hands.look(

@@ -19,7 +19,7 @@ class ReadHandsIT {
 
   @Test
   void everyKindIsListedAndWhatIsThereIsFound() {
-    Hands hands = staff.hire(List.of(new Permission.Rbac("*", "*", List.of("list"))));
+    HandsOnCluster hands = staff.hire(List.of(new Permission.Rbac("*", "*", List.of("list"))));
     shop.deployment("web", 3);
     shop.budget("web", 2);
     shop.awaitRunning(3);
@@ -54,7 +54,7 @@ class ReadHandsIT {
 
   @Test
   void aListOfSeveralPagesIsWholeAndOneThatIsLongerThanItMayBeIsNone() {
-    Hands hands = staff.hireAdmin();
+    HandsOnCluster hands = staff.hireAdmin();
     for (int i = 0; i < 510; i++) {
       shop.create(
           """
@@ -71,7 +71,7 @@ class ReadHandsIT {
         RunbookError.TARGET_INVALID, () -> many(hands, 509), "there are more than 509 objects");
   }
 
-  private List<KubernetesObject> many(Hands hands, long limit) {
+  private List<KubernetesObject> many(HandsOnCluster hands, long limit) {
     return hands
         .output(
             ListObjects.CONTRACT,

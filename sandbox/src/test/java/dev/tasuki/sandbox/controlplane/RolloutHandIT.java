@@ -26,13 +26,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RolloutHandIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
-  private final Map<String, Hands> hands = new HashMap<>();
+  private final Map<String, HandsOnCluster> hands = new HashMap<>();
 
   /** With no right that this very operation on this kind does not name. */
-  private Hands hands(String kind, String op) {
+  private HandsOnCluster hands(String kind, String op) {
     return hands.computeIfAbsent(
         kind + " " + op,
-        _ -> staff.hirePair(Hands.permissions(Rollout.CONTRACT, Map.of("kind", kind, "op", op))));
+        _ ->
+            staff.hirePair(
+                HandsOnCluster.permissions(Rollout.CONTRACT, Map.of("kind", kind, "op", op))));
   }
 
   private static RealAttempt attempt(RealAttempt attempt, String kind, String op) {
@@ -57,10 +59,12 @@ class RolloutHandIT {
   }
 
   private RolloutStatus.Output status(String kind, Duration stableFor) {
-    Hands reading =
+    HandsOnCluster reading =
         hands.computeIfAbsent(
             "status",
-            _ -> staff.hirePair(Hands.permissions(RolloutStatus.CONTRACT, Map.of("kind", kind))));
+            _ ->
+                staff.hirePair(
+                    HandsOnCluster.permissions(RolloutStatus.CONTRACT, Map.of("kind", kind))));
     return reading.output(
         RolloutStatus.CONTRACT, new RolloutStatus.Input(kind, shop.namespace(), "api", stableFor));
   }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Staff {
   private final Shop shop;
-  private final List<Hands> hired = new ArrayList<>();
+  private final List<HandsOnCluster> hired = new ArrayList<>();
   private final Set<String> names = new TreeSet<>();
 
   Staff(Shop shop) {
@@ -27,44 +27,44 @@ final class Staff {
   }
 
   /** One identity that may do what these contracts say that they need. */
-  Hands hire(ActionContract<?, ?>... contracts) {
-    return hire(Hands.permissions(contracts));
+  HandsOnCluster hire(ActionContract<?, ?>... contracts) {
+    return hire(HandsOnCluster.permissions(contracts));
   }
 
   /** Likewise what one says with these constant inputs. */
-  Hands hire(ActionContract<?, ?> contract, Map<String, String> constants) {
-    return hire(Hands.permissions(contract, constants));
+  HandsOnCluster hire(ActionContract<?, ?> contract, Map<String, String> constants) {
+    return hire(HandsOnCluster.permissions(contract, constants));
   }
 
-  Hands hire(List<Permission.Rbac> permissions) {
+  HandsOnCluster hire(List<Permission.Rbac> permissions) {
     return hire(permissions, PodWorks.NONE);
   }
 
-  Hands hire(List<Permission.Rbac> permissions, PodWorks works) {
-    return at(Hands.of(identity(permissions), works));
+  HandsOnCluster hire(List<Permission.Rbac> permissions, PodWorks works) {
+    return at(HandsOnCluster.of(identity(permissions), works));
   }
 
-  Hands hire(List<Permission.Rbac> permissions, List<Guarded> mayChange) {
-    return at(Hands.of(identity(permissions), mayChange));
+  HandsOnCluster hire(List<Permission.Rbac> permissions, List<Guarded> mayChange) {
+    return at(HandsOnCluster.of(identity(permissions), mayChange));
   }
 
   /** Two identities: what of this is for reading the one may, the other all else. */
-  Hands hirePair(ActionContract<?, ?>... contracts) {
-    return hirePair(Hands.permissions(contracts));
+  HandsOnCluster hirePair(ActionContract<?, ?>... contracts) {
+    return hirePair(HandsOnCluster.permissions(contracts));
   }
 
-  Hands hirePair(List<Permission.Rbac> permissions) {
+  HandsOnCluster hirePair(List<Permission.Rbac> permissions) {
     String name = newName();
     names.add(name + "-changes");
-    return at(Hands.of(shop.plane().logins(name, permissions)));
+    return at(HandsOnCluster.of(shop.plane().logins(name, permissions)));
   }
 
-  Hands hireAdmin() {
+  HandsOnCluster hireAdmin() {
     names.add("admin");
-    return at(Hands.of(shop.plane().admin()));
+    return at(HandsOnCluster.of(shop.plane().admin()));
   }
 
-  private Access identity(List<Permission.Rbac> permissions) {
+  private ApiAccess identity(List<Permission.Rbac> permissions) {
     return shop.plane().identity(newName(), permissions);
   }
 
@@ -74,7 +74,7 @@ final class Staff {
     return name;
   }
 
-  private Hands at(Hands hands) {
+  private HandsOnCluster at(HandsOnCluster hands) {
     hired.add(hands);
     return hands;
   }
@@ -117,7 +117,7 @@ final class Staff {
   }
 
   void leave() {
-    hired.forEach(Hands::close);
+    hired.forEach(HandsOnCluster::close);
     hired.clear();
   }
 }

@@ -23,8 +23,8 @@ class ToolJobsIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands hands(ActionContract<?, ?> contract, int digit) {
-    return staff.hire(Hands.permissions(contract), Works.of(digit, Optional.empty()));
+  private HandsOnCluster hands(ActionContract<?, ?> contract, int digit) {
+    return staff.hire(HandsOnCluster.permissions(contract), Works.of(digit, Optional.empty()));
   }
 
   private List<List<String>> jobs() {
@@ -56,7 +56,7 @@ class ToolJobsIT {
         """);
     HelmHistory.Input input =
         new HelmHistory.Input("tools", shop.namespace(), "default", "shop", "shop", WITHIN);
-    Hands hands = hands(HelmHistory.CONTRACT, 1);
+    HandsOnCluster hands = hands(HelmHistory.CONTRACT, 1);
     HelmHistory.Output output = hands.output(HelmHistory.CONTRACT, input);
     assertThat(output.ok()).isTrue();
     assertThat(output.previousGood()).isEqualTo(6);
@@ -73,11 +73,11 @@ class ToolJobsIT {
   @Test
   void aRollbackRunsOnceAndAnotherImageThanWasApprovedDoesNot() {
     SharedControlPlane.containersWrote("Rollback was a success! Happy Helming!");
-    Hands hands = hands(HelmRollback.CONTRACT, 1);
+    HandsOnCluster hands = hands(HelmRollback.CONTRACT, 1);
     Look look = hands.look(HelmRollback.CONTRACT, rollback());
     assertThat(look.effects().getFirst()).contains("back to revision 6");
     assertThat(jobs()).isEmpty();
-    Hands others = hands(HelmRollback.CONTRACT, 2);
+    HandsOnCluster others = hands(HelmRollback.CONTRACT, 2);
     assertStale(
         () -> others.act(HelmRollback.CONTRACT, rollback(), RealAttempt.approved(look.facts())),
         "image");
@@ -99,7 +99,7 @@ class ToolJobsIT {
     RealAttempt attempt = RealAttempt.ungated().input(Map.of("mesh", "istio"));
     SharedControlPlane.containersWrote(
         "[{\"code\":\"IST0101\",\"level\":\"Error\",\"message\":\"no host\",\"origin\":\"x\"}]");
-    Hands hands = hands(CheckMesh.CONTRACT, 1);
+    HandsOnCluster hands = hands(CheckMesh.CONTRACT, 1);
     CheckMesh.Output output = hands.output(CheckMesh.CONTRACT, input, attempt);
     assertThat(output.read()).isTrue();
     assertThat(output.ok()).isFalse();

@@ -60,8 +60,8 @@ class UntouchableIT {
 
   @RegisterExtension private static final Shop SHOP = Shop.withNodes(1);
   private static final Staff STAFF = SHOP.staff();
-  private static Hands guarded;
-  private static Hands lifted;
+  private static HandsOnCluster guarded;
+  private static HandsOnCluster lifted;
   private static int sentinels;
 
   /** A hand and what it is asked to change. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WaitForIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
 
-  private Hands hands;
+  private HandsOnCluster hands;
 
   @BeforeEach
   void hire() {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ways to a real API server that ask for its certificate. */
 class WaysToAClusterIT {
-  private static Access reader;
+  private static ApiAccess reader;
 
   @TempDir Path folder;
 
@@ -78,7 +78,7 @@ class WaysToAClusterIT {
     Path kubeconfig =
         Files.writeString(
             folder.resolve("kubeconfig"),
-            new Access("https://127.0.0.1:1", "", "x").kubeconfig("c"));
+            new ApiAccess("https://127.0.0.1:1", "", "x").kubeconfig("c"));
     Path token = Files.writeString(folder.resolve("token"), reader.token() + "\n");
     Path authority = Files.writeString(folder.resolve("ca.pem"), reader.certificateAuthority());
     list(

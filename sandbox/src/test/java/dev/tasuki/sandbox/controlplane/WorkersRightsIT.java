@@ -29,8 +29,8 @@ class WorkersRightsIT {
     logins = SharedControlPlane.running().logins("rights", RealCluster.permissions());
   }
 
-  private List<String> denied(Access identity, List<String> asks) {
-    try (Hands hands = Hands.of(identity)) {
+  private List<String> denied(ApiAccess identity, List<String> asks) {
+    try (HandsOnCluster hands = HandsOnCluster.of(identity)) {
       return hands.output(AccessReview.CONTRACT, new AccessReview.Input(asks)).denied();
     }
   }

@@ -28,8 +28,8 @@ class WorkloadHandsIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final Staff staff = shop.staff();
 
-  private Hands scaling() {
-    return staff.hirePair(Hands.permissions(Scale.CONTRACT, Map.of("kind", KIND)));
+  private HandsOnCluster scaling() {
+    return staff.hirePair(HandsOnCluster.permissions(Scale.CONTRACT, Map.of("kind", KIND)));
   }
 
   private Scale.Input to(long replicas) {
@@ -52,7 +52,7 @@ class WorkloadHandsIT {
   void aScaleThatIsRepeatedHappensOnceAndKnowsWhatWasBefore() {
     shop.deployment("api", 2);
     shop.awaitRunning(2);
-    Hands hands = scaling();
+    HandsOnCluster hands = scaling();
     Look look = hands.look(Scale.CONTRACT, to(5), constant(RealAttempt.ungated()));
     assertThat(look.effects().getFirst()).contains("from 2 to 5 replicas");
     assertThat(replicas()).isEqualTo(2);
@@ -71,7 +71,7 @@ class WorkloadHandsIT {
   @Test
   void aScaleThatSomebodyElseHasChangedSinceTheApprovalAsksAgain() {
     shop.deployment("api", 2);
-    Hands hands = scaling();
+    HandsOnCluster hands = scaling();
     Look look = hands.look(Scale.CONTRACT, to(5), constant(RealAttempt.ungated()));
     shop.deployed("api").scale(3);
 
@@ -84,7 +84,7 @@ class WorkloadHandsIT {
   @Test
   void aScaleOutsideItsBoundsChangesNothing() {
     shop.deployment("api", 2);
-    Hands hands = scaling();
+    HandsOnCluster hands = scaling();
     assertThatThrownBy(() -> hands.act(Scale.CONTRACT, to(11), constant(RealAttempt.ungated())))
         .hasMessageContaining("\"11\" replicas are not between");
     assertThat(replicas()).isEqualTo(2);
@@ -92,7 +92,7 @@ class WorkloadHandsIT {
 
   @Test
   void aTaintIsPutOnceAndOnlyOursIsTakenBack() {
-    Hands hands = tainting();
+    HandsOnCluster hands = tainting();
     TaintNode.Input taint = new TaintNode.Input(shop.node(1), KEY, "yes", "NoSchedule");
     UntaintNode.Input back = new UntaintNode.Input(shop.node(1), KEY, "yes", "NoSchedule");
     assertThat(hands.look(TaintNode.CONTRACT, taint, effect()).effects().getFirst())
@@ -118,7 +118,7 @@ class WorkloadHandsIT {
 
   @Test
   void aNodeOfTheSameNameThatIsAnotherOneIsNotTainted() {
-    Hands hands = tainting();
+    HandsOnCluster hands = tainting();
     RealAttempt other = RealAttempt.approved(new TreeMap<>(Map.of(CordonNode.NODE_UID, "another")));
     TaintNode.Input taint = new TaintNode.Input(shop.node(1), KEY, "yes", "NoSchedule");
     UntaintNode.Input back = new UntaintNode.Input(shop.node(1), KEY, "yes", "NoSchedule");
@@ -133,11 +133,11 @@ class WorkloadHandsIT {
     return RealAttempt.ungated().input(Map.of("effect", "NoSchedule"));
   }
 
-  private Hands tainting() {
+  private HandsOnCluster tainting() {
     return staff.hirePair(
         Stream.of(
-                Hands.permissions(TaintNode.CONTRACT, Map.of("effect", "NoSchedule")),
-                Hands.permissions(UntaintNode.CONTRACT))
+                HandsOnCluster.permissions(TaintNode.CONTRACT, Map.of("effect", "NoSchedule")),
+                HandsOnCluster.permissions(UntaintNode.CONTRACT))
             .flatMap(List::stream)
             .toList());
   }
@@ -155,7 +155,7 @@ class WorkloadHandsIT {
     shop.barePod("cache", 1, "", ", volumes: [ { name: data, emptyDir: {} } ]");
     shop.awaitRunning(4);
     shop.awaitBudget("web", 1);
-    Hands hands = staff.hirePair(DrainPlan.CONTRACT);
+    HandsOnCluster hands = staff.hirePair(DrainPlan.CONTRACT);
     DrainPlan.Output plan = hands.output(DrainPlan.CONTRACT, new DrainPlan.Input(shop.node(1)));
 
     assertThat(plan.evictsCount()).isEqualTo(3);
@@ -169,7 +169,7 @@ class WorkloadHandsIT {
 
   @Test
   void theApiSaysHowItIsAndWhatTasukiMay() {
-    Hands hands = staff.hirePair(AccessReview.CONTRACT, ApiHealth.CONTRACT);
+    HandsOnCluster hands = staff.hirePair(AccessReview.CONTRACT, ApiHealth.CONTRACT);
     ApiHealth.Output health =
         hands.output(ApiHealth.CONTRACT, new ApiHealth.Input(ApiHealth.Endpoint.READYZ));
     assertThat(health.failed()).isEmpty();

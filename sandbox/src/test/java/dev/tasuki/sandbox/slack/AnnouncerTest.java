@@ -57,7 +57,7 @@ class AnnouncerTest {
   @Test
   void adoptsTheMessageWhoseAnswerGotLost() throws Exception {
     try (SlackFixture fixture = new SlackFixture(Duration.ofMillis(700))) {
-      Holds.Hold hold = fixture.slack.hold("chat.postMessage", Moment.BEFORE_ANSWER);
+      Holds.Hold hold = fixture.slack.hold("chat.postMessage", SlackMoment.BEFORE_ANSWER);
       assertThatThrownBy(() -> fixture.announce(Views.running(now, "ill"), new TreeMap<>()))
           .satisfies(
               e ->
@@ -98,7 +98,7 @@ class AnnouncerTest {
       fixture.announce(Views.asking(now, hostile, 60), new TreeMap<>());
       fixture.announce(Views.running(now, hostile), new TreeMap<>());
       assertThat(fixture.slack.calls()).allMatch(call -> call.error().isEmpty());
-      for (SlackMessage message : fixture.slack.messages()) {
+      for (ChannelMessage message : fixture.slack.messages()) {
         for (var block : message.blocks()) {
           if (!"header".equals(block.get("type")) && !"actions".equals(block.get("type"))) {
             assertThat(Json.write(block)).doesNotContain("\u202e");

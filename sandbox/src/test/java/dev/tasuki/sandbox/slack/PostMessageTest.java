@@ -9,7 +9,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.slack.PostMessage;
+import dev.tasuki.slack.PostMessageHand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ class PostMessageTest {
   @Test
   void postsAfterTheFenceAndTheProbeFindsItByItsToken() throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
-      PostMessage hand = new PostMessage(fixture.api, SlackFixture.CHANNEL);
+      PostMessageHand hand = new PostMessageHand(fixture.api, SlackFixture.CHANNEL);
       Input input = new Input("", "Ready again <!here> & well");
       RecordingAttempt mine = attempt(fixture, 1);
       assertThat(hand.probe(input, mine)).isInstanceOf(ProbeAnswer.DidNotHappen.class);

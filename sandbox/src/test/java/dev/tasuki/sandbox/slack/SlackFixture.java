@@ -160,7 +160,7 @@ final class SlackFixture implements AutoCloseable {
   }
 
   /** The message with buttons. */
-  SlackMessage question() {
+  ChannelMessage question() {
     return slack.messages().stream().filter(m -> m.thread().isPresent()).findFirst().orElseThrow();
   }
 

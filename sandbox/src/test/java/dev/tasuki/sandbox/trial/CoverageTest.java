@@ -39,7 +39,8 @@ final class CoverageTest {
   @TempDir Path folder;
 
   private Coverage covered(String runbook, String test) {
-    TrialFile file = new Written(folder).with("r.yaml", runbook).with("r.test.yaml", test).trial();
+    TrialFile file =
+        new WrittenFiles(folder).with("r.yaml", runbook).with("r.test.yaml", test).trial();
     assertThat(file.problems()).isEmpty();
     Coverage coverage = new Coverage(file.runbook().orElseThrow());
     try (TrialRunner runner = new TrialRunner()) {
@@ -55,7 +56,7 @@ final class CoverageTest {
   void stepsAndUndosThatNoCaseReachesAreNamed() {
     Coverage coverage =
         covered(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             """
             test: cordon-it
             given: { params: { node: n1 } }

@@ -31,8 +31,8 @@ final class JunitReportTest {
 
   private FileResult result(String name) {
     TrialFile file =
-        new Written(folder)
-            .with("r.yaml", Written.WEEK)
+        new WrittenFiles(folder)
+            .with("r.yaml", WrittenFiles.WEEK)
             .with(
                 "r.test.yaml",
                 "test: a-week\ncases:\n  - { name: \"" + name + "\", expect: { ran: [] } }\n")
@@ -69,7 +69,7 @@ final class JunitReportTest {
   @Test
   void aFileThatCannotBePlayedIsAnError() throws Exception {
     TrialFile broken =
-        new Written(folder).with("x.test.yaml", "test: nothing\ncases: []\n").trial();
+        new WrittenFiles(folder).with("x.test.yaml", "test: nothing\ncases: []\n").trial();
     String xml = new JunitReport(TEXT).xml(new FileResult(broken, List.of(), Optional.empty()));
     Element suite = read(xml).getDocumentElement();
     assertThat(suite.getAttribute("errors")).isEqualTo("1");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Severity;
-import dev.tasuki.sandbox.trial.model.Written;
+import dev.tasuki.sandbox.trial.model.ModelFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,11 +34,11 @@ final class ModelTest {
   void randomRunbooksDoWhatTheModelSays(@TempDir Path folder) throws Exception {
     System.out.printf("seeds %d to %d%n", SEED, SEED + RUNBOOKS - 1);
     for (int i = 0; i < RUNBOOKS; i++) {
-      Written.Files files = Written.of("chance-" + i, SEED + i);
+      ModelFiles.Files files = ModelFiles.of("chance-" + i, SEED + i);
       Files.writeString(folder.resolve("chance-" + i + ".yaml"), files.runbook());
       Files.writeString(folder.resolve("chance-" + i + ".test.yaml"), files.test());
     }
-    for (var beside : Written.beside().entrySet()) {
+    for (var beside : ModelFiles.beside().entrySet()) {
       Files.writeString(folder.resolve(beside.getKey()), beside.getValue());
     }
     Queue<TrialFile> left =

@@ -43,7 +43,7 @@ final class TrialApplicationTest {
   }
 
   private void write() {
-    new Written(folder).with("a-week.yaml", Written.WEEK).with("a-week.test.yaml", TEST);
+    new WrittenFiles(folder).with("a-week.yaml", WrittenFiles.WEEK).with("a-week.test.yaml", TEST);
   }
 
   @Test
@@ -78,8 +78,8 @@ final class TrialApplicationTest {
 
   @Test
   void tooLittleCoverageFails() {
-    new Written(folder)
-        .with("cordon.yaml", Written.CORDON)
+    new WrittenFiles(folder)
+        .with("cordon.yaml", WrittenFiles.CORDON)
         .with(
             "cordon.test.yaml",
             """
@@ -107,7 +107,7 @@ final class TrialApplicationTest {
     write();
     assertThat(run("--case", "no such", folder.toString()).out())
         .contains("no case is named \"no such\"");
-    new Written(folder).with("b.test.yaml", "test: a-weak\ncases: []\n");
+    new WrittenFiles(folder).with("b.test.yaml", "test: a-weak\ncases: []\n");
     Ran broken = run("--case", "passes", folder.toString());
     assertThat(broken.code()).isEqualTo(1);
     assertThat(broken.out()).contains("did you mean \"a-week\"?").contains("cannot be played");

@@ -44,7 +44,8 @@ final class TrialRunnerTest {
   }
 
   private List<CaseResult> play(String runbook, String test) {
-    TrialFile file = new Written(folder).with("r.yaml", runbook).with("r.test.yaml", test).trial();
+    TrialFile file =
+        new WrittenFiles(folder).with("r.yaml", runbook).with("r.test.yaml", test).trial();
     assertThat(file.problems()).isEmpty();
     List<CaseResult> results = new ArrayList<>();
     file.cases(List.of())
@@ -78,7 +79,7 @@ final class TrialRunnerTest {
   void aCaseThatComesOutAsExpectedPasses() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - name: it is cordoned
@@ -97,7 +98,7 @@ final class TrialRunnerTest {
   void peopleDoAStepByHandAndRetryOneWithOtherInputs() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - name: looked by hand, posted elsewhere
@@ -121,7 +122,7 @@ final class TrialRunnerTest {
   void whatDiffersIsShownWithItsPlaceTheDifferenceAndTheStepTree() throws IOException {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - name: everything is wrong
@@ -152,7 +153,7 @@ final class TrialRunnerTest {
           - { name: a week, expect: { outcome: done, within: 169h } }
           - { name: not in a day, expect: { outcome: done, within: 1d } }
         """;
-    List<CaseResult> results = play(Written.WEEK, cases);
+    List<CaseResult> results = play(WrittenFiles.WEEK, cases);
     assertThat(results.get(1).findings()).isEmpty();
     assertThat(results.get(1).took()).isLessThan(Duration.ofSeconds(1));
     assertThat(results.get(2).findings())
@@ -164,7 +165,7 @@ final class TrialRunnerTest {
   void anActionThatTheTestDoesNotAnswerFailsItAndShowsItsInput() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             """
             test: cordon-it
             cases:
@@ -179,7 +180,7 @@ final class TrialRunnerTest {
   void aQuestionThatNobodyAnswersFailsTheCaseAndSoDoesAPersonWhoIsNeverAsked() {
     List<CaseResult> results =
         play(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - { name: nobody, people: [], expect: { asked: [group] } }
@@ -272,7 +273,7 @@ final class TrialRunnerTest {
   void whoAskedForTheRunCannotApproveItInATestEither() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - { name: own, requester: hanako, expect: { ran: [] } }
@@ -284,7 +285,7 @@ final class TrialRunnerTest {
   void listsOfAnswersAreOneForEachTryAndPassingTroubleIsRetried() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - name: at last
@@ -303,7 +304,7 @@ final class TrialRunnerTest {
   void anOutcomeThatNobodyKnowsIsAPersonsToSay() {
     CaseResult result =
         one(
-            Written.CORDON,
+            WrittenFiles.CORDON,
             GIVEN
                 + """
                   - name: unknown

@@ -5,7 +5,7 @@ import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.identity.Secret;
+import dev.tasuki.starter.identity.SecretComparison;
 import dev.tasuki.starter.text.Bounded;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,7 +50,7 @@ public final class Integrations {
 
   private boolean matches(String token, SecretReference reference) {
     try {
-      return Secret.same(token, secrets.find(reference));
+      return SecretComparison.same(token, secrets.find(reference));
     } catch (RunbookException e) {
       LOG.error("a token of an integration cannot be read: {}", e.getMessage());
       return false;

@@ -5,7 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.alert.AlertCounts;
 import dev.tasuki.starter.alert.Integrations;
 import dev.tasuki.starter.audit.Audit;
-import dev.tasuki.starter.identity.Secret;
+import dev.tasuki.starter.identity.SecretComparison;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
@@ -35,7 +35,8 @@ final class AlertAuthentication {
       request.setAttribute(
           INTEGRATION,
           integrations.authenticated(
-              name, Secret.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))));
+              name,
+              SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))));
     } catch (RunbookException e) {
       counts.unauthenticated(name);
       String peer = request.getRemoteAddress().getAddress().getHostAddress();

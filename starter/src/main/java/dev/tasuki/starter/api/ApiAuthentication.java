@@ -5,7 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
-import dev.tasuki.starter.identity.Secret;
+import dev.tasuki.starter.identity.SecretComparison;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
@@ -40,7 +40,7 @@ final class ApiAuthentication {
 
   private Person person(HttpRequest<?> request, InetAddress peer) {
     Optional<String> token =
-        Secret.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION));
+        SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION));
     if (token.isEmpty()) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,

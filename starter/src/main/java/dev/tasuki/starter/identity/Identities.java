@@ -31,7 +31,7 @@ public final class Identities {
     Optional<Holder> found = Optional.empty();
     for (Member member : people.members().values()) {
       for (Token token : member.tokens()) {
-        if (Secret.hasHash(shown, token.hash())) {
+        if (SecretComparison.hasHash(shown, token.hash())) {
           found = Optional.of(new Holder(member, token));
         }
       }

@@ -3,6 +3,7 @@ package dev.tasuki.starter.run;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -46,7 +47,7 @@ public final class ConfiguredTargets {
   String names() {
     SortedSet<String> all = new TreeSet<>(configuration.clusters().keySet());
     all.addAll(configuration.accounts().keySet());
-    return all.isEmpty() ? "(none is configured)" : Bounded.cut(String.join(", ", all), 300);
+    return all.isEmpty() ? "(none is configured)" : ShortText.of(String.join(", ", all), 300);
   }
 
   private static Target none(RunbookDefinition runbook, Optional<String> name) {
@@ -95,6 +96,6 @@ public final class ConfiguredTargets {
   private static String names(SortedMap<String, ?> all) {
     return all.isEmpty()
         ? "(none is configured)"
-        : Bounded.cut(String.join(", ", all.keySet()), 300);
+        : ShortText.of(String.join(", ", all.keySet()), 300);
   }
 }

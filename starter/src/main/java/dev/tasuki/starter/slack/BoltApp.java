@@ -34,7 +34,7 @@ final class BoltApp {
   private final Slack slack;
   private final Supplier<String> token;
   private final SlackPeople people;
-  private final Commands commands;
+  private final SlashCommands commands;
   private final Decider decider;
   private final Messages messages;
 
@@ -42,7 +42,7 @@ final class BoltApp {
       Slack slack,
       Supplier<String> token,
       SlackPeople people,
-      Commands commands,
+      SlashCommands commands,
       Decider decider,
       Messages messages) {
     this.slack = slack;

@@ -34,7 +34,7 @@ final class Decider implements AutoCloseable {
     this.people = people;
     this.service = service;
     this.replies = replies;
-    this.messages = Shown.messages(language);
+    this.messages = SlackData.messages(language);
     this.language = language;
   }
 
@@ -62,14 +62,14 @@ final class Decider implements AutoCloseable {
 
   String refusal(RunbookException why) {
     String message = ErrorText.of(why.error(), String.valueOf(why.getMessage()), language);
-    return messages.text("refused", Shown.data(message, 2000), why.error().id());
+    return messages.text("refused", SlackData.data(message, 2000), why.error().id());
   }
 
   private String decided(Click click, Verdict verdict, String reason, String typed) {
     Person person = people.of(click.origin());
     String run = click.question().workflowId();
     Answer answer = service.decide(person, run, click.decision(verdict, reason, typed));
-    String said = Shown.data(Sentences.in(answer.message(), language), 1000);
+    String said = SlackData.data(Sentences.in(answer.message(), language), 1000);
     return messages.text(answer.counted() ? "counted." + verdict.name() : "counted-before", said);
   }
 

@@ -21,7 +21,8 @@ final class PlanWords {
 
   String of(PlanAnswer plan) {
     List<String> lines = new ArrayList<>();
-    lines.add(messages.text("plan.what", shown(plan.title()), Shown.code(plan.runbook(), LONGEST)));
+    lines.add(
+        messages.text("plan.what", shown(plan.title()), SlackData.code(plan.runbook(), LONGEST)));
     Target target = plan.target();
     lines.add(
         target.isPlace()
@@ -34,7 +35,7 @@ final class PlanWords {
               "plan.with",
               plan.parameters().entrySet().stream()
                   .limit(MOST)
-                  .map(given -> Shown.code(given.getKey() + "=" + given.getValue(), LONGEST))
+                  .map(given -> SlackData.code(given.getKey() + "=" + given.getValue(), LONGEST))
                   .collect(Collectors.joining(" "))));
     }
     lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
@@ -78,6 +79,6 @@ final class PlanWords {
   }
 
   private static String shown(String text) {
-    return Shown.data(text, LONGEST);
+    return SlackData.data(text, LONGEST);
   }
 }

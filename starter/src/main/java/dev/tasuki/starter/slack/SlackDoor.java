@@ -60,7 +60,7 @@ public final class SlackDoor implements AutoCloseable {
     config.setStatsEnabled(false);
     this.signature = signature;
     this.slack = Slack.getInstance(config);
-    Messages messages = Shown.messages(settings.language());
+    Messages messages = SlackData.messages(settings.language());
     SlackPeople people = new SlackPeople(settings.team(), settings.people());
     this.replies = new Replies(slack, settings.token(), URI.create(settings.api()));
     this.decider = new Decider(people, service, replies, settings.language());
@@ -69,7 +69,7 @@ public final class SlackDoor implements AutoCloseable {
                 slack,
                 settings.token(),
                 people,
-                new Commands(service, settings.language()),
+                new SlashCommands(service, settings.language()),
                 decider,
                 messages)
             .build()

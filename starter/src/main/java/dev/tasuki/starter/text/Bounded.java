@@ -1,5 +1,7 @@
 package dev.tasuki.starter.text;
 
+import dev.tasuki.message.ShortText;
+
 /** Text of a bounded length. */
 public final class Bounded {
   private Bounded() {}
@@ -14,19 +16,7 @@ public final class Bounded {
     text.codePoints()
         .limit(characters + 1L)
         .forEach(point -> line.appendCodePoint(plain(point) ? point : ' '));
-    return cut(line.toString().strip(), characters);
-  }
-
-  /** The text, cut to a number of characters (UTF-16 units) with an ellipsis at its end. */
-  public static String cut(String text, int characters) {
-    if (text.length() <= characters) {
-      return text;
-    }
-    int end = characters - 1;
-    if (Character.isHighSurrogate(text.charAt(end - 1))) {
-      end--;
-    }
-    return text.substring(0, end) + "…";
+    return ShortText.of(line.toString().strip(), characters);
   }
 
   private static boolean plain(int point) {

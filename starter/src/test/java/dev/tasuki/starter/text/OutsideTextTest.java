@@ -2,6 +2,7 @@ package dev.tasuki.starter.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.message.ShortText;
 import org.junit.jupiter.api.Test;
 
 final class OutsideTextTest {
@@ -13,7 +14,7 @@ final class OutsideTextTest {
 
   @Test
   void aCutNeverHalvesACharacter() {
-    assertThat(Bounded.cut("ab🙂cd", 4)).isEqualTo("ab…");
+    assertThat(ShortText.of("ab🙂cd", 4)).isEqualTo("ab…");
   }
 
   @Test

@@ -147,6 +147,9 @@ public class Outbox {
         new Pace(Duration.ofMinutes(1), Duration.ZERO, Duration.ofMinutes(5));
   }
 
+  /**
+   * Not {@code ShortText}: questions that were cut here stand in digests, which replay must repeat.
+   */
   public static String cut(String text, int characters) {
     String line = text.replace('\n', ' ').replace('\r', ' ').strip();
     return line.length() <= characters ? line : line.substring(0, characters - 1) + "…";

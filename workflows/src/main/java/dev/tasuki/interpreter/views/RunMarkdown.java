@@ -12,6 +12,7 @@ import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.run.LocalTimes;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunState;
@@ -99,7 +100,7 @@ public final class RunMarkdown {
       text.append("- ").append(messages.text("steps.more", number(more))).append('\n');
     }
     beside(view, text);
-    return text.length() <= CHARACTERS ? text.toString() : text.substring(0, CHARACTERS) + "…";
+    return ShortText.of(text.toString(), CHARACTERS);
   }
 
   /** What a step that runs waits for may be an expression of many lines. */

@@ -1,6 +1,5 @@
 package dev.tasuki.catalogue.aws.operation;
 
-import dev.tasuki.catalogue.Answer;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
@@ -8,6 +7,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
+import dev.tasuki.catalogue.VariantAnswer;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.SourceText;
 import java.time.Duration;
@@ -64,7 +64,9 @@ public final class Operations {
         .and("operation", operation)
         .typed(
             () -> OperationFields.of(service, operation).takes().get(),
-            () -> new Answer.OfParts(type, OperationFields.of(service, operation).answers().get()))
+            () ->
+                new VariantAnswer.OfParts(
+                    type, OperationFields.of(service, operation).answers().get()))
         .permissions(new Permission.Iam(AwsNames.inPolicies(service) + ":" + operation))
         .manual(
             "aws %s %s --cli-input-json PARAMS --region ${input.region}"

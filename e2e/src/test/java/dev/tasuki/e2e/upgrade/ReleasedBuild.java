@@ -1,0 +1,111 @@
+package dev.tasuki.e2e.upgrade;
+
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The released version, as {@code tools/released} builds it from the history of this checkout.
+ *
+ * @param folder with a class path for each application
+ */
+record ReleasedBuild(Path folder) {
+  /** From the tools cache; built if it is not there. */
+  static ReleasedBuild fetch(Path home) {
+    return new ReleasedBuild(
+        new ToolsCache(home, System.getenv(), System.out::println, Locale.ENGLISH).fetchRelease());
+  }
+
+  ChildProcess worker(Path configuration, Path log) {
+    return start("worker", "dev.tasuki.worker.WorkerApplication", configuration, log);
+  }
+
+  ChildProcess starter(Path configuration, Path log) {
+    return start("starter", "dev.tasuki.starter.StarterApplication", configuration, log);
+  }
+
+  private ChildProcess start(String module, String main, Path configuration, Path log) {
+    List<String> command = java(module, main, List.of("--config", configuration.toString()));
+    return ChildProcess.start(
+        new ChildProcess.Launch("released " + module, command, new TreeMap<>(), log));
+  }
+
+  /** What the released {@code tasuki} prints. */
+  String tasuki(String... arguments) {
+    try {
+      ProcessBuilder builder =
+          new ProcessBuilder(java("cli", "dev.tasuki.cli.Tasuki", List.of(arguments)));
+      builder.environment().put("LC_ALL", "C.UTF-8");
+      Process process = builder.redirectErrorStream(true).start();
+      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        process.destroyForcibly();
+        throw new IllegalStateException(
+            "the released tasuki fails at " + List.of(arguments) + ":\n" + text);
+      }
+      return text;
+    } catch (IOException e) {
+      throw new UncheckedIOException("the released tasuki cannot be started", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  /** A file of the released library. */
+  String libraryFile(String name) throws IOException {
+    Path jar =
+        Stream.of(classPath("worker").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(file -> String.valueOf(file.getFileName()).startsWith("runbook-defs-"))
+            .findFirst()
+            .orElseThrow();
+    try (FileSystem files = FileSystems.newFileSystem(jar)) {
+      return Files.readString(files.getPath("dev", "tasuki", "library", name));
+    }
+  }
+
+  private List<String> java(String module, String main, List<String> arguments) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx160m",
+                "-Xss512k",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+AutoCreateSharedArchive",
+                "-XX:SharedArchiveFile=" + folder.resolve(module + ".jsa"),
+                "-Xlog:disable",
+                "-Xlog:all=off",
+                "--sun-misc-unsafe-memory-access=allow",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath(module),
+                main));
+    command.addAll(arguments);
+    return List.copyOf(command);
+  }
+
+  private String classPath(String module) {
+    Path file = folder.resolve(module + ".classpath");
+    try {
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
+    }
+  }
+}
