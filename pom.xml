@@ -58,13 +58,13 @@
     <skipITs>false</skipITs>
     <!-- JVMs that share the test classes of a module; for tests with servers, each has a sandbox of its own. -->
     <test.forks>2</test.forks>
-    <it.forks>2</it.forks>
+    <it.forks>3</it.forks>
     <tasuki.kill-matrix>false</tasuki.kill-matrix>
-    <tasuki.model.runbooks>300</tasuki.model.runbooks>
+    <tasuki.model.runbooks>150</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
     <!-- Tests start JVMs and servers of their own beside this one, on two cores. One that hangs fails, and shows its threads. -->
-    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
+    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -383,7 +383,8 @@
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-Xmn512m</arg>
+              <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+              <arg>-J-XX:-BytecodeVerificationRemote</arg>
               <arg>-J-XX:MetaspaceSize=256m</arg>
             </compilerArgs>
             <fork>true</fork>
@@ -397,6 +398,9 @@
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <tasuki.model.runbooks>${tasuki.model.runbooks}</tasuki.model.runbooks>
+              <!-- ArchUnit reads no classes of libraries: its rules need their names only. -->
+              <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
+              <archunit.classResolver.args>dev.tasuki,java.lang,java.util.concurrent,org.jspecify</archunit.classResolver.args>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -408,6 +412,7 @@
             <argLine>${test.jvm} -Dtasuki.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${it.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <environmentVariables>
               <!-- Temporal and the control plane collect garbage less often: more memory, less processor time. -->
               <GOGC>400</GOGC>

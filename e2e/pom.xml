@@ -13,7 +13,7 @@
 
   <properties>
     <!-- These tests wait for timers more than for the processor. -->
-    <it.forks>3</it.forks>
+    <it.forks>5</it.forks>
   </properties>
 
   <dependencies>

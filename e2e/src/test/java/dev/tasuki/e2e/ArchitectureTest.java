@@ -1,6 +1,8 @@
 package dev.tasuki.e2e;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -79,6 +81,7 @@ final class ArchitectureTest {
     "dev.tasuki.certificate..",
     "dev.tasuki.certmanager..",
     "dev.tasuki.evidence..",
+    "dev.tasuki.hands..",
     "dev.tasuki.helm..",
     "dev.tasuki.kubernetes..",
     "dev.tasuki.mesh..",
@@ -249,7 +252,8 @@ final class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(HOUSE);
-    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(HOUSE);
+    // Playground only sets the level of a logger of gRPC.
+    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(HOUSE.that(not(simpleName("Playground"))));
   }
 
   @Test

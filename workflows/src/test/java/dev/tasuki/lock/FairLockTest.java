@@ -166,6 +166,8 @@ final class FairLockTest {
     RunReference a = run("a");
     RunReference b = run("b");
     ask(a);
+    // Two requests that the lock takes in one task get one answer.
+    var _ = heard(a, 1);
     ask(b);
     ask(b);
     ask(a);

@@ -229,6 +229,7 @@ final class Rig implements AutoCloseable {
     command.addAll(
         List.of(
             "-Xmx192m",
+            "-XX:MetaspaceSize=128m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-Xlog:cds=off",

@@ -51,7 +51,12 @@ public enum Application {
   public ChildProcess launch(Place place) {
     List<String> options =
         new ArrayList<>(
-            List.of("-Xmx160m", "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+            List.of(
+                "-Xmx160m",
+                "-XX:MetaspaceSize=128m",
+                "-Xss512k",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1"));
     options.addAll(place.installation().archiving(program, place.environment()));
     options.addAll(List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     List<String> command = new ArrayList<>(place.installation().command(program, options));

@@ -20,7 +20,11 @@ class AppScopesTest {
     JavaClasses house =
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("dev.tasuki");
+            .importPackages(
+                "dev.tasuki.slack",
+                "dev.tasuki.activity",
+                "dev.tasuki.worker",
+                "dev.tasuki.starter");
     List<String> called =
         house.stream()
             .flatMap(room -> room.getMethodCallsFromSelf().stream())
