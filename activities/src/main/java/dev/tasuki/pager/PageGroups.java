@@ -5,6 +5,7 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +33,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
   private static final int LONGEST_KEY = 255;
 
   private final URI events;
+  private final Locale language;
   private final RoutingKeys keys;
   private final HttpClient http =
       HttpClient.newBuilder().connectTimeout(CONNECT).version(HttpClient.Version.HTTP_1_1).build();
@@ -47,7 +50,8 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
    *
    * @param api base URL, without slash at its end
    */
-  public PageGroups(String api, RoutingKeys keys) {
+  public PageGroups(String api, Locale language, RoutingKeys keys) {
+    this.language = language;
     this.events = URI.create(api + "/v2/enqueue");
     this.keys = keys;
   }
@@ -109,9 +113,10 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     }
   }
 
-  private static String body(String key, PageRequest request) {
+  private String body(String key, PageRequest request) {
     SortedMap<String, Object> payload = new TreeMap<>();
-    payload.put("summary", ShortText.of(request.summary(), LONGEST_SUMMARY));
+    payload.put(
+        "summary", ShortText.of(Sentences.in(request.summary(), language), LONGEST_SUMMARY));
     payload.put("source", "tasuki");
     payload.put("severity", "critical");
     SortedMap<String, Object> event = new TreeMap<>();

@@ -109,8 +109,8 @@ final class StarterFixture implements AutoCloseable {
                 .build());
     Worker worker = workers.newWorker(TaskQueues.DEFAULT);
     worker.registerWorkflowImplementationTypes(RecordingRun.class, Remembering.class);
-    SwitchesOfNamespace.register(worker, KEYS.verifier());
-    BreakersOfTarget.register(worker, KEYS.verifier());
+    SwitchesOfNamespace.register(worker, KEYS.verifier(), Locale.ENGLISH);
+    BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
     if (working) {
       workers.start();
     }

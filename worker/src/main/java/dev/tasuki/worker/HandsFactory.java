@@ -113,6 +113,7 @@ final class HandsFactory {
     PageGroups pager =
         new PageGroups(
             configuration.pagerApi(),
+            configuration.language(),
             group ->
                 Optional.ofNullable(configuration.people().groups().get(group))
                     .flatMap(Group::pager)

@@ -57,10 +57,11 @@ final class TemporalWorkers {
       if (queue.equals(TaskQueues.DEFAULT)) {
         RunbookWorkflow.register(
             worker, verifier, counts, configuration.language(), configuration.zone());
-        ReviewOfRun.register(worker, verifier);
-        SwitchesOfNamespace.register(worker, verifier);
-        BreakersOfTarget.register(worker, verifier);
-        worker.registerWorkflowImplementationTypes(FairLock.class, Remembering.class);
+        ReviewOfRun.register(worker, verifier, configuration.language());
+        SwitchesOfNamespace.register(worker, verifier, configuration.language());
+        BreakersOfTarget.register(worker, verifier, configuration.language());
+        FairLock.register(worker, configuration.language());
+        worker.registerWorkflowImplementationTypes(Remembering.class);
         worker.registerActivitiesImplementations(new WatchOfLock(client));
       }
     }

@@ -22,6 +22,7 @@ import io.temporal.worker.WorkerFactoryOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ final class TemporalSwitchboardTest {
 
   @BeforeEach
   void work() {
-    SwitchesOfNamespace.register(temporal.newWorker("tasuki"), KEYS.verifier());
+    SwitchesOfNamespace.register(temporal.newWorker("tasuki"), KEYS.verifier(), Locale.ENGLISH);
     temporal.start();
   }
 

@@ -4,6 +4,8 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.BreakerNotice;
 import dev.tasuki.attempt.BreakerTold;
 import dev.tasuki.breaker.BreakerState.Closed;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -28,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -49,22 +52,25 @@ public final class BreakersOfTarget implements BreakerWorkflow {
           .build();
 
   private final Verifier verifier;
+  private final Messages messages;
   private final Deque<Breaker> untold;
   private final List<Closed> closed;
   private StormBoard board;
 
-  private BreakersOfTarget(BreakerState state, Verifier verifier) {
+  private BreakersOfTarget(BreakerState state, Verifier verifier, Messages messages) {
     this.verifier = verifier;
+    this.messages = messages;
     board = state.board();
     untold = new ArrayDeque<>(state.untold());
     closed = new ArrayList<>(state.closed());
   }
 
   /** Makes a worker keep breakers. */
-  public static void register(Worker worker, Verifier verifier) {
+  public static void register(Worker worker, Verifier verifier, Locale language) {
+    Messages messages = Messages.of(BreakersOfTarget.class, language);
     worker.registerWorkflowImplementationFactory(
         BreakerWorkflow.class,
-        arguments -> new BreakersOfTarget(arguments.get(0, BreakerState.class), verifier),
+        arguments -> new BreakersOfTarget(arguments.get(0, BreakerState.class), verifier, messages),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -128,18 +134,11 @@ public final class BreakersOfTarget implements BreakerWorkflow {
   }
 
   private void show() {
-    StringBuilder text = new StringBuilder();
-    board.breakers().forEach(b -> text.append("- ").append(b.inWords()).append('\n'));
-    board
-        .starts()
-        .forEach(
-            start ->
-                text.append("- started: `")
-                    .append(start.run())
-                    .append("`, ")
-                    .append(start.at())
-                    .append('\n'));
-    Workflow.setCurrentDetails(text.isEmpty() ? "Nothing is held back." : text.toString());
+    List<String> lines = new ArrayList<>();
+    board.breakers().forEach(b -> lines.add("- " + Sentences.in(b.inWords(), messages.language())));
+    board.starts().forEach(start -> lines.add(messages.text("started", start.run(), start.at())));
+    Workflow.setCurrentDetails(
+        lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
   }
 
   @Override

@@ -2,11 +2,13 @@ package dev.tasuki.lock;
 
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
+import dev.tasuki.message.Messages;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
-import io.temporal.workflow.WorkflowInit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -31,6 +34,7 @@ public final class FairLock implements LockWorkflow {
   private static final String MEMO = "tasuki-lock-memo";
 
   private final String key;
+  private final Messages messages;
   private final Deque<LockRequest> inbox = new ArrayDeque<>();
   private final List<LockClaim> gone = new ArrayList<>();
   private final List<LockClaim> sharers;
@@ -44,8 +48,8 @@ public final class FairLock implements LockWorkflow {
   private boolean due;
   private int telling;
 
-  @WorkflowInit
-  public FairLock(LockState state) {
+  private FairLock(LockState state, Messages messages) {
+    this.messages = messages;
     this.key = state.key();
     this.holder = state.holder();
     this.sharers = new ArrayList<>(state.sharers());
@@ -55,6 +59,15 @@ public final class FairLock implements LockWorkflow {
     this.goesOn = !state.equals(LockState.free(state.key()));
     this.due = goesOn;
     this.watching = new Watching(key, gone::addAll, () -> due = true);
+  }
+
+  /** Makes a worker keep locks. */
+  public static void register(Worker worker, Locale language) {
+    Messages messages = Messages.of(FairLock.class, language);
+    worker.registerWorkflowImplementationFactory(
+        LockWorkflow.class,
+        arguments -> new FairLock(arguments.get(0, LockState.class), messages),
+        WorkflowImplementationOptions.getDefaultInstance());
   }
 
   /** A cancel is not heard: a lock that ended would be had by two. */
@@ -259,17 +272,17 @@ public final class FairLock implements LockWorkflow {
   }
 
   private void show() {
-    StringBuilder text = new StringBuilder();
-    holder.ifPresent(h -> text.append("Held by `").append(h.run().workflowId()).append("`."));
-    sharers.forEach(s -> text.append("\n- with it: `").append(s.run().workflowId()).append('`'));
+    List<String> lines = new ArrayList<>();
+    holder.ifPresent(h -> lines.add(messages.text("holder", h.run().workflowId())));
+    sharers.forEach(s -> lines.add(messages.text("sharer", s.run().workflowId())));
     queue.stream()
         .limit(SHOWN)
-        .forEach(q -> text.append("\n- waits: `").append(q.run().workflowId()).append('`'));
+        .forEach(q -> lines.add(messages.text("waits", q.run().workflowId())));
     if (queue.size() > SHOWN) {
-      text.append("\n- and ").append(queue.size() - SHOWN).append(" more");
+      lines.add(messages.text("more", queue.size() - SHOWN));
     }
-    settled.ifPresent(until -> text.append("\n\nIs given to nobody before ").append(until));
-    Workflow.setCurrentDetails(text.isEmpty() ? "Free." : text.toString());
+    settled.ifPresent(until -> lines.add("\n" + messages.text("settles", until)));
+    Workflow.setCurrentDetails(lines.isEmpty() ? messages.text("free") : String.join("\n", lines));
   }
 
   /** A lock that nobody waits for, as nearly all, costs no event for it. */

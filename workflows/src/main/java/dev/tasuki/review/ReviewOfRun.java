@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,21 +40,24 @@ public final class ReviewOfRun implements ReviewWorkflow {
           .build();
 
   private final Verifier verifier;
+  private final Messages messages;
   private final String run;
   private final List<BrokenGate> gates = new ArrayList<>();
   private Optional<ReviewRecord> reviewed = Optional.empty();
   private int days;
 
-  private ReviewOfRun(String run, Verifier verifier) {
+  private ReviewOfRun(String run, Verifier verifier, Messages messages) {
     this.run = run;
     this.verifier = verifier;
+    this.messages = messages;
   }
 
   /** Makes a worker keep reviews. */
-  public static void register(Worker worker, Verifier verifier) {
+  public static void register(Worker worker, Verifier verifier, Locale language) {
+    Messages messages = Messages.of(ReviewOfRun.class, language);
     worker.registerWorkflowImplementationFactory(
         ReviewWorkflow.class,
-        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier),
+        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier, messages),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -98,10 +103,9 @@ public final class ReviewOfRun implements ReviewWorkflow {
                   reference(gates.getFirst()),
                   ReviewWorkflow.idOf(run) + ":" + days,
                   groups,
-                  (gates.stream().anyMatch(gate -> gate.within().isPresent())
-                          ? "Not reviewed yet: changes without an approval in run "
-                          : "Not reviewed for " + days + " days: break-glass in run ")
-                      + run));
+                  gates.stream().anyMatch(gate -> gate.within().isPresent())
+                      ? messages.text("page.contained", run)
+                      : messages.text("page.break-glass", run, days)));
     } catch (ActivityFailure e) {
       Workflow.getLogger(ReviewOfRun.class)
           .warn("The review of {} could not be called to mind: {}", run, e.getMessage());
@@ -115,18 +119,14 @@ public final class ReviewOfRun implements ReviewWorkflow {
   private void show() {
     StringBuilder text = new StringBuilder();
     for (BrokenGate gate : gates) {
-      text.append(
-              gate.within().isPresent() ? "- begun without an approval at `" : "- break-glass at `")
-          .append(gate.gate())
-          .append("` by ")
-          .append(gate.person());
-      text.append(", ").append(gate.at()).append('\n');
+      String how = gate.within().isPresent() ? "contained" : "break-glass";
+      text.append(messages.text(how, gate.gate(), gate.person(), gate.at())).append('\n');
     }
-    text.append(
+    String end =
         reviewed
-            .map(review -> "\nReviewed by " + review.person().name() + ", " + review.at() + ".")
-            .orElse("\nWaits for a second person: `tasuki review " + run + "`."));
-    Workflow.setCurrentDetails(text.toString());
+            .map(review -> messages.text("reviewed", review.person().name(), review.at()))
+            .orElse(messages.text("waits", run));
+    Workflow.setCurrentDetails(text + "\n" + end);
   }
 
   @Override

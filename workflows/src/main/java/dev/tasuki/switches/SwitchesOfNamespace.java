@@ -2,6 +2,8 @@ package dev.tasuki.switches;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.attempt.SwitchWait;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.FreezeRecord;
@@ -26,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Keeps the switches for ever; its history is begun anew when Temporal suggests it. */
@@ -34,6 +37,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   private static final int AT_ONCE = 50;
 
   private final Verifier verifier;
+  private final Messages messages;
   private final boolean lost;
   private Switchboard board;
   private final List<RunReference> waiting;
@@ -45,8 +49,9 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   private boolean tell;
 
-  private SwitchesOfNamespace(SwitchesState state, Verifier verifier) {
+  private SwitchesOfNamespace(SwitchesState state, Verifier verifier, Messages messages) {
     this.verifier = verifier;
+    this.messages = messages;
     lost = state.lost();
     board =
         state
@@ -58,10 +63,12 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   }
 
   /** Makes a worker keep the switches. */
-  public static void register(Worker worker, Verifier verifier) {
+  public static void register(Worker worker, Verifier verifier, Locale language) {
+    Messages messages = Messages.of(SwitchesOfNamespace.class, language);
     worker.registerWorkflowImplementationFactory(
         SwitchesWorkflow.class,
-        arguments -> new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier),
+        arguments ->
+            new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier, messages),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -118,19 +125,16 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   private void show() {
     List<String> lines = new ArrayList<>();
-    board.paused().forEach(pause -> lines.add("- " + pause.inWords()));
     board
-        .freezes()
+        .paused()
+        .forEach(pause -> lines.add("- " + Sentences.in(pause.inWords(), messages.language())));
+    board.freezes().stream()
+        .map(Signed::body)
         .forEach(
-            freeze ->
-                lines.add(
-                    "- freeze %s, declared by %s: %s"
-                        .formatted(
-                            freeze.body().name(),
-                            freeze.body().person().name(),
-                            freeze.body().reason())));
+            one ->
+                lines.add(messages.text("freeze", one.name(), one.person().name(), one.reason())));
     Workflow.setCurrentDetails(
-        lines.isEmpty() ? "Nothing is paused or frozen." : String.join("\n", lines));
+        lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
   }
 
   @Override

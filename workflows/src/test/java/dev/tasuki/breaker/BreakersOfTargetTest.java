@@ -30,6 +30,7 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,7 @@ final class BreakersOfTargetTest {
   @BeforeEach
   void begin() {
     var worker = temporal.newWorker("tasuki");
-    BreakersOfTarget.register(worker, KEYS.verifier());
+    BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
     worker.registerActivitiesImplementations(channel);
     temporal.start();
   }

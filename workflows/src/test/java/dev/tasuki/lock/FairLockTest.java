@@ -9,6 +9,7 @@ import dev.tasuki.workflow.Looks;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TestWatch;
 import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.sdk.v1.WorkflowMetadata;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.testing.TestWorkflowEnvironment;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -37,7 +39,8 @@ final class FairLockTest {
   @BeforeEach
   void work() {
     Worker worker = temporal.newWorker(TaskQueues.DEFAULT);
-    worker.registerWorkflowImplementationTypes(FairLock.class, Asker.Listening.class);
+    FairLock.register(worker, Locale.JAPANESE);
+    worker.registerWorkflowImplementationTypes(Asker.Listening.class);
     worker.registerActivitiesImplementations(new TestWatch());
     temporal.start();
   }
@@ -152,6 +155,16 @@ final class FairLockTest {
     while (!memo().equals(Optional.of(new LockMemo(since, 2)))) {
       Looks.pause();
     }
+  }
+
+  @Test
+  void itsPageIsInTheLanguageOfTheWorker() {
+    ask(run("a"));
+    ask(run("b"));
+    var _ = await(state -> state.queue().size() == 1 && memo().isPresent());
+    WorkflowMetadata page =
+        known(LockWorkflow.idOf(KEY)).query("__temporal_workflow_metadata", WorkflowMetadata.class);
+    assertThat(page.getCurrentDetails()).isEqualTo("`a` が保持しています。\n- 待機中: `b`");
   }
 
   private Optional<LockMemo> memo() {

@@ -23,6 +23,7 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +46,7 @@ final class ReviewOfRunTest {
   @BeforeEach
   void start() {
     var worker = temporal.newWorker("tasuki");
-    ReviewOfRun.register(worker, KEYS.verifier());
+    ReviewOfRun.register(worker, KEYS.verifier(), Locale.ENGLISH);
     worker.registerActivitiesImplementations(new Pager());
     temporal.start();
     review =

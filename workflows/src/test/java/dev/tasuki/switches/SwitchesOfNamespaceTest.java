@@ -26,6 +26,7 @@ import io.temporal.workflow.WorkflowMethod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,7 @@ final class SwitchesOfNamespaceTest {
   @BeforeEach
   void begin() {
     var worker = temporal.newWorker("tasuki");
-    SwitchesOfNamespace.register(worker, KEYS.verifier());
+    SwitchesOfNamespace.register(worker, KEYS.verifier(), Locale.ENGLISH);
     worker.registerWorkflowImplementationTypes(Telling.class);
     temporal.start();
     switches = stub(SwitchesWorkflow.TYPE, SwitchesWorkflow.ID);

@@ -28,6 +28,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -85,7 +86,7 @@ abstract class OnTestServer {
 
   private static Worker register(Worker worker, Verifier verifier) {
     RunbookWorkflow.register(worker, verifier);
-    worker.registerWorkflowImplementationTypes(FairLock.class);
+    FairLock.register(worker, Locale.ENGLISH);
     worker.registerActivitiesImplementations(new TestWatch());
     return worker;
   }

@@ -28,6 +28,7 @@ import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -83,7 +84,7 @@ final class Playground implements AutoCloseable {
     DynamicActivity hands = this::act;
     Worker worker = server.newWorker(TaskQueues.DEFAULT, oneAfterTheOther());
     RunbookWorkflow.register(worker, VERIFIER);
-    worker.registerWorkflowImplementationTypes(FairLock.class);
+    FairLock.register(worker, Locale.ENGLISH);
     HolderWatch watch =
         _ -> {
           throw nobodyIsGone();
