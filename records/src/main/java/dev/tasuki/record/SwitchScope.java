@@ -1,19 +1,17 @@
 package dev.tasuki.record;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** What a pause stops. */
 public enum SwitchScope {
   /** One run, with its children. */
-  @JsonProperty("run")
   RUN,
   /** Every change on a cluster or account; of an account, on the clusters that stand in it too. */
-  @JsonProperty("target")
   TARGET,
   /** Every change: the kill switch. */
-  @JsonProperty("everything")
   EVERYTHING;
 
+  @JsonValue
   public String word() {
     return switch (this) {
       case RUN -> "run";

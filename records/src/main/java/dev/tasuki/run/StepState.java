@@ -1,30 +1,19 @@
 package dev.tasuki.run;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The state of a step. */
 public enum StepState {
-  @JsonProperty("pending")
   PENDING("pending"),
-  @JsonProperty("waiting")
   WAITING("waiting"),
-  @JsonProperty("running")
   RUNNING("running"),
-  @JsonProperty("done")
   DONE("done"),
-  @JsonProperty("skipped")
   SKIPPED("skipped"),
-  @JsonProperty("failed")
   FAILED("failed"),
-  @JsonProperty("timed-out")
   TIMED_OUT("timed-out"),
-  @JsonProperty("denied")
   DENIED("denied"),
-  @JsonProperty("unknown")
   UNKNOWN("unknown"),
-  @JsonProperty("held")
   HELD("held"),
-  @JsonProperty("not-run")
   NOT_RUN("not-run");
 
   private final String word;
@@ -33,6 +22,7 @@ public enum StepState {
     this.word = word;
   }
 
+  @JsonValue
   public String word() {
     return word;
   }

@@ -1,18 +1,13 @@
 package dev.tasuki.run;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** What has become of the undo of a change. */
 public enum UndoState {
-  @JsonProperty("none")
   NONE("none"),
-  @JsonProperty("registered")
   REGISTERED("registered"),
-  @JsonProperty("running")
   RUNNING("running"),
-  @JsonProperty("undone")
   UNDONE("undone"),
-  @JsonProperty("debt")
   DEBT("debt");
 
   private final String word;
@@ -21,6 +16,7 @@ public enum UndoState {
     this.word = word;
   }
 
+  @JsonValue
   public String word() {
     return word;
   }

@@ -1,7 +1,7 @@
 package dev.tasuki.storm;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tasuki.problem.RunbookError;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,12 +40,11 @@ public record Breaker(
   /** What opened it. */
   public enum Kind {
     /** Alerts started the runbook too often. */
-    @JsonProperty("storm")
     STORM,
     /** What the runbook changed seems to bring back its own alert. */
-    @JsonProperty("loop")
     LOOP;
 
+    @JsonValue
     public String word() {
       return switch (this) {
         case STORM -> "storm";
@@ -81,7 +80,6 @@ public record Breaker(
             close());
   }
 
-  /** The command that closes it. */
   public String close() {
     return "tasuki breakers close " + runbook + " --target " + target + " --reason TEXT";
   }

@@ -1,15 +1,12 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** How far a runbook goes that another one runs; never further than its caller. */
 public enum ChildMode {
-  @JsonProperty("diagnose")
   DIAGNOSE("diagnose"),
   /** Only shown to people. */
-  @JsonProperty("propose")
   PROPOSE("propose"),
-  @JsonProperty("execute")
   EXECUTE("execute");
 
   private final String word;
@@ -19,6 +16,7 @@ public enum ChildMode {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

@@ -1,18 +1,13 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** How a {@code finish} step ends the run. */
 public enum FinishOutcome {
-  @JsonProperty("done")
   DONE("done"),
-  @JsonProperty("no-action")
   NO_ACTION("no-action"),
-  @JsonProperty("handed-over")
   HANDED_OVER("handed-over"),
-  @JsonProperty("refused")
   REFUSED("refused"),
-  @JsonProperty("failed")
   FAILED("failed");
 
   private final String word;
@@ -22,6 +17,7 @@ public enum FinishOutcome {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

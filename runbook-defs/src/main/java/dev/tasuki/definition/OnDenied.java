@@ -1,14 +1,11 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** What happens when people deny a gate. */
 public enum OnDenied {
-  @JsonProperty("undo")
   UNDO("undo"),
-  @JsonProperty("hold")
   HOLD("hold"),
-  @JsonProperty("continue")
   CONTINUE("continue");
 
   private final String word;
@@ -18,6 +15,7 @@ public enum OnDenied {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

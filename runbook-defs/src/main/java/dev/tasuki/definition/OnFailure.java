@@ -1,14 +1,11 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** What happens when a step fails for good. */
 public enum OnFailure {
-  @JsonProperty("hold")
   HOLD("hold"),
-  @JsonProperty("continue")
   CONTINUE("continue"),
-  @JsonProperty("undo")
   UNDO("undo");
 
   private final String word;
@@ -18,6 +15,7 @@ public enum OnFailure {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

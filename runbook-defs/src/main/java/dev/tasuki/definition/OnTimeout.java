@@ -1,14 +1,11 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** What happens when an {@code until}, or a group with a {@code timeout}, is late. */
 public enum OnTimeout {
-  @JsonProperty("hold")
   HOLD("hold"),
-  @JsonProperty("continue")
   CONTINUE("continue"),
-  @JsonProperty("undo")
   UNDO("undo");
 
   private final String word;
@@ -18,6 +15,7 @@ public enum OnTimeout {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

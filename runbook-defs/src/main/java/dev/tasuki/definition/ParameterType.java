@@ -1,48 +1,28 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The types of parameters and form fields. */
 public enum ParameterType {
-  @JsonProperty("string")
   STRING("string"),
-  @JsonProperty("text")
   TEXT("text"),
-  @JsonProperty("int")
   INT("int"),
-  @JsonProperty("number")
   NUMBER("number"),
-  @JsonProperty("bool")
   BOOL("bool"),
-  @JsonProperty("duration")
   DURATION("duration"),
-  @JsonProperty("timestamp")
   TIMESTAMP("timestamp"),
-  @JsonProperty("quantity")
   QUANTITY("quantity"),
-  @JsonProperty("name")
   NAME("name"),
-  @JsonProperty("arn")
   ARN("arn"),
-  @JsonProperty("cidr")
   CIDR("cidr"),
-  @JsonProperty("url")
   URL("url"),
-  @JsonProperty("cluster")
   CLUSTER("cluster"),
-  @JsonProperty("account")
   ACCOUNT("account"),
-  @JsonProperty("person")
   PERSON("person"),
-  @JsonProperty("group")
   GROUP("group"),
-  @JsonProperty("runbook")
   RUNBOOK("runbook"),
-  @JsonProperty("secret")
   SECRET("secret"),
-  @JsonProperty("attachment")
   ATTACHMENT("attachment"),
-  @JsonProperty("list")
   LIST("list");
 
   private final String word;
@@ -52,6 +32,7 @@ public enum ParameterType {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

@@ -1,20 +1,14 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The part of a body that a step stands in; {@code STEPS} where the body has no phases. */
 public enum PhaseName {
-  @JsonProperty("steps")
   STEPS("steps"),
-  @JsonProperty("preflight")
   PREFLIGHT("preflight"),
-  @JsonProperty("decide")
   DECIDE("decide"),
-  @JsonProperty("protect")
   PROTECT("protect"),
-  @JsonProperty("act")
   ACT("act"),
-  @JsonProperty("verify")
   VERIFY("verify");
 
   private final String word;
@@ -24,6 +18,7 @@ public enum PhaseName {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }

@@ -1,14 +1,11 @@
 package dev.tasuki.definition;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The most that a trigger starts. */
 public enum TriggerStart {
-  @JsonProperty("diagnose")
   DIAGNOSE("diagnose"),
-  @JsonProperty("propose")
   PROPOSE("propose"),
-  @JsonProperty("execute")
   EXECUTE("execute");
 
   private final String word;
@@ -18,6 +15,7 @@ public enum TriggerStart {
   }
 
   /** As it is written in a runbook. */
+  @JsonValue
   public String word() {
     return word;
   }
