@@ -5,7 +5,6 @@ import dev.tasuki.api.RunPage;
 import dev.tasuki.run.RunView.Form;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -35,7 +34,7 @@ final class AnswerCommand extends ServerCommand {
 
   @Override
   ExitCode execute() {
-    SortedMap<String, Object> values = values();
+    SortedMap<String, Object> values = values(fields);
     Api api = api();
     RunPage page = api.get("runs/" + Api.encoded(run), RunPage.class).value();
     Form form = form(page);
@@ -45,18 +44,6 @@ final class AnswerCommand extends ServerCommand {
         new AnswerRequest(
             form.path(), form.revision(), values, ticked, UUID.randomUUID().toString());
     return order(api, "runs/" + Api.encoded(page.view().id()) + "/answers", request);
-  }
-
-  private SortedMap<String, Object> values() {
-    SortedMap<String, Object> values = new TreeMap<>();
-    for (String field : fields) {
-      int sign = field.indexOf('=');
-      if (sign < 1) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("answer.field", field));
-      }
-      values.put(field.substring(0, sign), field.substring(sign + 1));
-    }
-    return values;
   }
 
   private Form form(RunPage page) {

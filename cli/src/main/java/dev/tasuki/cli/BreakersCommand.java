@@ -3,8 +3,6 @@ package dev.tasuki.cli;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.storm.Breaker;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -17,8 +15,6 @@ import picocli.CommandLine.Parameters;
     description = "What alerts may not start but only propose, where, why and until when.",
     subcommands = BreakersCommand.Close.class)
 final class BreakersCommand extends ServerCommand {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-
   @Override
   ExitCode execute() {
     Api.Reply<List<Breaker>> reply = api().list("breakers", Breaker.class);
@@ -43,10 +39,6 @@ final class BreakersCommand extends ServerCommand {
     }
     terminal().print(listing.text());
     return ExitCode.DONE;
-  }
-
-  private String time(Instant at) {
-    return TIME.format(at.atZone(terminal().zone()));
   }
 
   /** {@code tasuki breakers close}. */

@@ -5,7 +5,6 @@ import dev.tasuki.api.SwitchesAnswer;
 import dev.tasuki.record.SwitchScope;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.switchboard.Pause;
-import java.time.format.DateTimeFormatter;
 import picocli.CommandLine.Command;
 
 /** {@code tasuki freezes}. */
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
     description = "What is paused or frozen, by whom, why and until when.",
     subcommands = {FreezeDeclareCommand.class, FreezeLiftCommand.class})
 final class FreezesCommand extends ServerCommand {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-
   @Override
   ExitCode execute() {
     Api.Reply<SwitchesAnswer> reply = api().get("switches", SwitchesAnswer.class);
@@ -42,7 +39,7 @@ final class FreezesCommand extends ServerCommand {
       listing.row(
           what(pause),
           TerminalText.line(pause.by()),
-          TIME.format(pause.since().atZone(terminal().zone())),
+          time(pause.since()),
           TerminalText.line(pause.reason()),
           next(pause));
     }

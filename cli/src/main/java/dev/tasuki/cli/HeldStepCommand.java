@@ -61,19 +61,6 @@ abstract class HeldStepCommand extends ServerCommand {
     return "";
   }
 
-  /** {@code NAME=VALUE} each; what the value is, the starter and the run find out. */
-  final SortedMap<String, Object> values(List<String> written) {
-    SortedMap<String, Object> values = new TreeMap<>();
-    for (String one : written) {
-      int sign = one.indexOf('=');
-      if (sign < 1) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("answer.field", one));
-      }
-      values.put(one.substring(0, sign), one.substring(sign + 1));
-    }
-    return values;
-  }
-
   final Held held(RunPage page) {
     List<Held> all = page.view().held();
     if (step != null) {

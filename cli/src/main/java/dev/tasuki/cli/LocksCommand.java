@@ -4,8 +4,6 @@ import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.TakeRequest;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.TerminalText;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -18,8 +16,6 @@ import picocli.CommandLine.Parameters;
     description = "Who has which lock, what that run waits for, and who waits for the lock.",
     subcommands = LocksCommand.Take.class)
 final class LocksCommand extends ServerCommand {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-
   @Override
   ExitCode execute() {
     Api.Reply<List<LockSummary>> reply = api().list("locks", LockSummary.class);
@@ -56,10 +52,6 @@ final class LocksCommand extends ServerCommand {
       time(run.since()),
       TerminalText.line(Sentences.in(run.now(), terminal().language()))
     };
-  }
-
-  private String time(Instant at) {
-    return TIME.format(at.atZone(terminal().zone()));
   }
 
   /** {@code tasuki locks take}. */

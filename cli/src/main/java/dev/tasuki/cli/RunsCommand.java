@@ -3,8 +3,6 @@ package dev.tasuki.cli;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.TerminalText;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +13,6 @@ import picocli.CommandLine.Option;
 /** {@code tasuki runs}. */
 @Command(name = "runs", description = "What is going on, the newest first.")
 final class RunsCommand extends ServerCommand {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-
   @Option(
       names = "--state",
       paramLabel = "S",
@@ -91,7 +87,7 @@ final class RunsCommand extends ServerCommand {
           state(run),
           run.mode(),
           TerminalText.line(run.requester()),
-          time(run),
+          time(run.started()),
           now(run));
     }
     terminal().print(listing.text());
@@ -125,10 +121,5 @@ final class RunsCommand extends ServerCommand {
 
   private static boolean known(RunSummary run) {
     return Arrays.stream(RunState.values()).anyMatch(state -> state.word().equals(run.state()));
-  }
-
-  private String time(RunSummary run) {
-    ZoneId zone = terminal().zone();
-    return TIME.format(run.started().atZone(zone));
   }
 }

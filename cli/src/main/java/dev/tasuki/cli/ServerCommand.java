@@ -9,13 +9,19 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that talks to the starter. */
 abstract class ServerCommand extends TerminalCommand {
   private static final String DEFAULT_SERVER = "http://localhost:8080";
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
   @Option(
       names = "--server",
@@ -62,6 +68,23 @@ abstract class ServerCommand extends TerminalCommand {
                 : TerminalText.line(Sentences.in(reply.value().message(), terminal().language()))
                     + "\n");
     return ExitCode.DONE;
+  }
+
+  /** Reads {@code NAME=VALUE}. */
+  final SortedMap<String, Object> values(List<String> written) {
+    SortedMap<String, Object> values = new TreeMap<>();
+    for (String one : written) {
+      int sign = one.indexOf('=');
+      if (sign < 1) {
+        throw new CliException(ExitCode.WRONG_USAGE, text("answer.field", one));
+      }
+      values.put(one.substring(0, sign), one.substring(sign + 1));
+    }
+    return values;
+  }
+
+  final String time(Instant at) {
+    return TIME.format(at.atZone(terminal().zone()));
   }
 
   private String token() {

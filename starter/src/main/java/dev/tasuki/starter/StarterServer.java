@@ -60,7 +60,6 @@ public final class StarterServer implements AutoCloseable {
     }
   }
 
-  /** The port of the API. */
   public int port() {
     return server.getPort();
   }

@@ -20,10 +20,10 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.starter.text.BodyLimit;
 import dev.tasuki.starter.text.Bounded;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -32,24 +32,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Bodies of requests, read with messages for the person who wrote them. */
 final class RequestBodies {
   private RequestBodies() {}
 
   static StartRequest start(byte[] body) {
-    Fields fields =
-        Fields.of(
-            body,
-            List.of(
-                "runbook",
-                "target",
-                "parameters",
-                "mode",
-                "reason",
-                "definition",
-                "incident",
-                "drill"));
+    Fields fields = Fields.of(body, StartRequest.class);
     return new StartRequest(
         fields.required("runbook"),
         fields.text("target"),
@@ -63,18 +54,7 @@ final class RequestBodies {
 
   /** Revision 0 and an empty digest where they were left out: the open question is shown then. */
   static DecisionRequest decision(byte[] body) {
-    Fields fields =
-        Fields.of(
-            body,
-            List.of(
-                "gate",
-                "revision",
-                "digest",
-                "verdict",
-                "reason",
-                "clickId",
-                "confirmation",
-                "breakGlass"));
+    Fields fields = Fields.of(body, DecisionRequest.class);
     String verdict = fields.required("verdict");
     return new DecisionRequest(
         fields.required("gate"),
@@ -85,70 +65,54 @@ final class RequestBodies {
             .findFirst()
             .orElseThrow(() -> Fields.wrong("verdict", verdict, "approve or deny")),
         fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()),
+        fields.clickId(),
         fields.text("confirmation"),
         fields.truth("breakGlass"));
   }
 
   static ReviewRequest review(byte[] body) {
-    Fields fields = Fields.of(body, List.of("note", "clickId"));
-    return new ReviewRequest(
-        fields.required("note"),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+    Fields fields = Fields.of(body, ReviewRequest.class);
+    return new ReviewRequest(fields.required("note"), fields.clickId());
   }
 
   static TakeRequest take(byte[] body) {
-    Fields fields = Fields.of(body, List.of("key", "reason", "clickId"));
+    Fields fields = Fields.of(body, TakeRequest.class);
     return new TakeRequest(
-        fields.required("key"),
-        fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+        fields.required("key"), fields.text("reason").orElse(""), fields.clickId());
   }
 
   static CloseRequest close(byte[] body) {
-    Fields fields = Fields.of(body, List.of("runbook", "target", "reason", "clickId"));
+    Fields fields = Fields.of(body, CloseRequest.class);
     return new CloseRequest(
         fields.required("runbook"),
         fields.required("target"),
         fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+        fields.clickId());
   }
 
   static AnswerRequest answer(byte[] body) {
-    Fields fields = Fields.of(body, List.of("step", "revision", "fields", "ticked", "clickId"));
+    Fields fields = Fields.of(body, AnswerRequest.class);
     return new AnswerRequest(
         fields.required("step"),
         fields.number("revision"),
         fields.values("fields"),
         fields.numbers("ticked"),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+        fields.clickId());
   }
 
   static SwitchRequest turn(byte[] body) {
-    Fields fields =
-        Fields.of(body, List.of("action", "run", "target", "everything", "reason", "clickId"));
+    Fields fields = Fields.of(body, SwitchRequest.class);
     return new SwitchRequest(
         fields.required("action"),
         fields.text("run"),
         fields.text("target"),
         fields.truth("everything"),
         fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+        fields.clickId());
   }
 
   static FreezeRequest freeze(byte[] body) {
-    Fields fields =
-        Fields.of(
-            body,
-            List.of(
-                "action",
-                "name",
-                "targets",
-                "environments",
-                "until",
-                "approvers",
-                "reason",
-                "clickId"));
+    Fields fields = Fields.of(body, FreezeRequest.class);
     return new FreezeRequest(
         fields.required("action"),
         fields.required("name"),
@@ -157,7 +121,7 @@ final class RequestBodies {
         fields.text("until").map(RequestBodies::moment),
         fields.texts("approvers"),
         fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()));
+        fields.clickId());
   }
 
   private static Instant moment(String text) {
@@ -169,10 +133,7 @@ final class RequestBodies {
   }
 
   static CommandRequest command(byte[] body) {
-    Fields fields =
-        Fields.of(
-            body,
-            List.of("step", "revision", "wayOn", "undo", "reason", "clickId", "fields", "proof"));
+    Fields fields = Fields.of(body, CommandRequest.class);
     String wayOn = fields.required("wayOn");
     return new CommandRequest(
         fields.text("step").orElse(""),
@@ -184,13 +145,16 @@ final class RequestBodies {
                 () -> Fields.wrong("wayOn", wayOn, "retry, skip, done, undo, abort or pass")),
         fields.truth("undo"),
         fields.text("reason").orElse(""),
-        fields.text("clickId").orElseGet(() -> UUID.randomUUID().toString()),
+        fields.clickId(),
         fields.values("fields"),
         fields.text("proof").orElse(""));
   }
 
   private record Fields(ObjectNode node) {
-    static Fields of(byte[] body, List<String> known) {
+    /** The body may have only fields that the request has. */
+    static Fields of(byte[] body, Class<? extends Record> request) {
+      List<String> known =
+          Arrays.stream(request.getRecordComponents()).map(RecordComponent::getName).toList();
       JsonNode root;
       try {
         root = Json.mapper().readTree(BodyLimit.check(body));
@@ -225,77 +189,55 @@ final class RequestBodies {
                       RunbookError.USAGE_WRONG, "the body has no \"" + name + "\""));
     }
 
-    Optional<String> text(String name) {
+    /** A new one where the caller sent none. */
+    String clickId() {
+      return text("clickId").orElseGet(() -> UUID.randomUUID().toString());
+    }
+
+    /** Empty where the field is missing or null; a value that does not fit is refused. */
+    private Optional<JsonNode> find(String name, Predicate<JsonNode> fits, String expected) {
       JsonNode value = node.path(name);
       if (value.isMissingNode() || value.isNull()) {
         return Optional.empty();
       }
-      if (!value.isTextual()) {
-        throw wrong(name, value.toString(), "text");
+      if (!fits.test(value)) {
+        throw wrong(name, value.toString(), expected);
       }
-      return Optional.of(value.asText());
+      return Optional.of(value);
+    }
+
+    private Stream<JsonNode> items(String name, Predicate<JsonNode> fits, String expected) {
+      return find(name, list -> list.isArray() && list.valueStream().allMatch(fits), expected)
+          .stream()
+          .flatMap(JsonNode::valueStream);
+    }
+
+    Optional<String> text(String name) {
+      return find(name, JsonNode::isTextual, "text").map(JsonNode::asText);
     }
 
     int number(String name) {
-      JsonNode value = node.path(name);
-      if (value.isMissingNode() || value.isNull()) {
-        return 0;
-      }
-      if (!value.isInt()) {
-        throw wrong(name, value.toString(), "a whole number");
-      }
-      return value.asInt();
+      return find(name, JsonNode::isInt, "a whole number").map(JsonNode::asInt).orElse(0);
     }
 
     List<Integer> numbers(String name) {
-      JsonNode value = node.path(name);
-      if (value.isMissingNode() || value.isNull()) {
-        return List.of();
-      }
-      List<Integer> numbers = new ArrayList<>();
-      for (JsonNode item : value) {
-        if (!item.isInt()) {
-          throw wrong(name, value.toString(), "a list of whole numbers");
-        }
-        numbers.add(item.asInt());
-      }
-      if (!value.isArray()) {
-        throw wrong(name, value.toString(), "a list of whole numbers");
-      }
-      return numbers;
+      return items(name, JsonNode::isInt, "a list of whole numbers").map(JsonNode::asInt).toList();
     }
 
     List<String> texts(String name) {
-      JsonNode value = node.path(name);
-      if (value.isMissingNode() || value.isNull()) {
-        return List.of();
-      }
-      if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isTextual)) {
-        throw wrong(name, value.toString(), "a list of names");
-      }
-      return value.valueStream().map(JsonNode::asText).toList();
+      return items(name, JsonNode::isTextual, "a list of names").map(JsonNode::asText).toList();
     }
 
     boolean truth(String name) {
-      JsonNode value = node.path(name);
-      if (value.isMissingNode() || value.isNull()) {
-        return false;
-      }
-      if (!value.isBoolean()) {
-        throw wrong(name, value.toString(), "true or false");
-      }
-      return value.asBoolean();
+      return find(name, JsonNode::isBoolean, "true or false")
+          .map(JsonNode::asBoolean)
+          .orElse(false);
     }
 
     SortedMap<String, Object> values(String name) {
-      JsonNode value = node.path(name);
-      if (value.isMissingNode() || value.isNull()) {
-        return new TreeMap<>();
-      }
-      if (!value.isObject()) {
-        throw wrong(name, value.toString(), "an object of names and values");
-      }
-      return Json.tree(value);
+      return find(name, JsonNode::isObject, "an object of names and values")
+          .map(Json::tree)
+          .orElseGet(TreeMap::new);
     }
 
     static RunbookException wrong(String name, String value, String expected) {

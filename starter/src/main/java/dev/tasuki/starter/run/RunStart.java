@@ -33,7 +33,6 @@ public record RunStart(
     cause = List.copyOf(cause);
   }
 
-  /** The run's id. */
   public String id() {
     return RunIds.of(runbook.definition().id(), target.name(), cause);
   }

@@ -108,7 +108,6 @@ public final class TemporalBreakers {
                 options, new Object[] {asks}, new Object[] {BreakerState.first(asks.target())}));
   }
 
-  /** Closes a breaker. */
   Answer close(Signed<BreakerRecord> order) {
     BreakerRecord body = order.body();
     return temporal.update(

@@ -181,7 +181,6 @@ public final class TemporalRuns {
     }
   }
 
-  /** The review of a run. */
   ReviewView review(String run) {
     String id = ReviewWorkflow.idOf(run);
     try {
