@@ -27,7 +27,6 @@ record Mark(String run, String step, String key) {
     return of(message).filter(this::equals).isPresent();
   }
 
-  /** The mark of a message, if it has one. */
   static Optional<Mark> of(Message message) {
     return Optional.ofNullable(message.getMetadata())
         .filter(metadata -> EVENT_TYPE.equals(metadata.getEventType()))

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,9 +76,7 @@ final class PreparingHandTest {
   }
 
   private static SortedMap<String, Object> fact(int number) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(CordonNode.NODE_UID, "number " + number);
-    return facts;
+    return new TreeMap<>(Map.of(CordonNode.NODE_UID, "number " + number));
   }
 
   private Hand.Outcome<Output> act(ActionCall call) {

@@ -12,6 +12,7 @@ import dev.tasuki.kubernetes.access.OneNodeCluster;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -121,9 +122,7 @@ public final class ChangedInstances {
       implements Scene {
     @Override
     public SortedMap<String, Object> input() {
-      SortedMap<String, Object> input = new TreeMap<>();
-      input.put("node", "n1");
-      return input;
+      return new TreeMap<>(Map.of("node", "n1"));
     }
 
     @Override

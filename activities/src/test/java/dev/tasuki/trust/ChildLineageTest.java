@@ -49,7 +49,8 @@ class ChildLineageTest {
         start.reason(),
         start.alert(),
         start.at(),
-        bundle);
+        bundle,
+        Optional.empty());
   }
 
   @Test

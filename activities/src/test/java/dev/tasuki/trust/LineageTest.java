@@ -172,28 +172,22 @@ class LineageTest {
   private static Forgery goingOn(Forgery run, Optional<Beginning> first) {
     first.ifPresent(run::put);
     run.firstRunId = "run-0";
-    run.put(
-        new Beginning(
-            Forgery.RUN,
-            "run-1",
-            run.runbook.definition().id(),
-            Forgery.QUEUE,
-            "run-0",
-            Forgery.NOW.plus(Duration.ofDays(9)),
-            Optional.of(new Beginning.Input(run.signed, run.runbook, true)),
-            "",
-            Optional.empty()));
+    run.put(execution(run, "run-1", Forgery.NOW.plus(Duration.ofDays(9)), true));
     return run;
   }
 
   private static Beginning first(Forgery run, boolean carried) {
+    return execution(run, "run-0", Forgery.NOW, carried);
+  }
+
+  private static Beginning execution(Forgery run, String runId, Instant at, boolean carried) {
     return new Beginning(
         Forgery.RUN,
-        "run-0",
+        runId,
         run.runbook.definition().id(),
         Forgery.QUEUE,
         "run-0",
-        Forgery.NOW,
+        at,
         Optional.of(new Beginning.Input(run.signed, run.runbook, carried)),
         "",
         Optional.empty());

@@ -10,7 +10,6 @@ interface ComparedWorkflow {
   /** Starts a run; everything that can be made ready before is not counted. */
   Runnable prepared(Stage stage, WorkflowStub run, String id);
 
-  /** Type of the workflow. */
   String type();
 
   /** Looks at what is asked, and gives the click that approves it. */

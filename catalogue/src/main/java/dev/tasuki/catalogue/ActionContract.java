@@ -97,7 +97,6 @@ public record ActionContract<I extends Record, O>(
         RunbookError.INPUT_INVALID, message + hint.map(text -> "; " + text).orElse(""));
   }
 
-  /** What the contract says of one of its variants. */
   public ContractFacts facts(Variant variant) {
     ActionContract<I, O> varied = variant.appliedTo(this);
     ContractSchema base = ContractSchema.of(this);

@@ -46,7 +46,6 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
         merged(wanted(rights.stream()).filter(one -> !looks(one))));
   }
 
-  /** One verb of one resource. */
   private record Wanted(String group, String resource, String verb) {}
 
   private static boolean reads(ContractFacts call, Wanted wanted) {

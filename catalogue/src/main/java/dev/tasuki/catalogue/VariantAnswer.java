@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** What a variant of an action answers. */
 public sealed interface VariantAnswer {
-  /** The fields of a record. */
   record OfRecord(Class<?> record) implements VariantAnswer {}
 
   /**

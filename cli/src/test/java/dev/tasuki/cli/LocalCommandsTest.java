@@ -125,10 +125,7 @@ class LocalCommandsTest {
         "pod-oom-recover"
       })
   void runbooksWithEveryKindOfStepAreDescribed(String id) throws IOException {
-    Path config =
-        Files.writeString(
-            folder.resolve("tasuki.yml"),
-            "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\n" + PEOPLE);
+    Path config = withTheSixRunbooks();
     CommandRun run = CommandRun.of(Map.of(), "describe", id, "--config", config.toString());
     assertThat(run.code).as(run.err).isZero();
     assertThat(run.out).contains("Steps");
@@ -136,10 +133,7 @@ class LocalCommandsTest {
 
   @Test
   void byHandALoopAFormAndAGuardReadAsWhatAPersonDoes() throws IOException {
-    Path config =
-        Files.writeString(
-            folder.resolve("tasuki.yml"),
-            "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\n" + PEOPLE);
+    Path config = withTheSixRunbooks();
     CommandRun run =
         CommandRun.of(
             Map.of(), "describe", "node-replace-pick", "--manual", "--config", config.toString());
@@ -158,10 +152,7 @@ class LocalCommandsTest {
 
   @Test
   void callsOfAwsAreTypedWithTheirParametersInThem() throws IOException {
-    Path config =
-        Files.writeString(
-            folder.resolve("tasuki.yml"),
-            "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\n" + PEOPLE);
+    Path config = withTheSixRunbooks();
     CommandRun run =
         CommandRun.of(
             Map.of(),
@@ -285,5 +276,11 @@ class LocalCommandsTest {
       assertThat(run.code).as(command).isZero();
       assertThat(run.out).contains("tasuki " + command);
     }
+  }
+
+  private Path withTheSixRunbooks() throws IOException {
+    return Files.writeString(
+        folder.resolve("tasuki.yml"),
+        "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\n" + PEOPLE);
   }
 }

@@ -47,7 +47,10 @@ class PlanAndStartTest {
                     Optional.empty(),
                     Optional.of("Drain n1?"),
                     Optional.empty(),
-                    Optional.of("They run elsewhere."))),
+                    Optional.of("They run elsewhere."),
+                    Optional.empty(),
+                    List.of(),
+                    List.of())),
             List.of(
                 new PlanAnswer.Question(
                     "drain",

@@ -58,7 +58,6 @@ final class RecordingStarter implements AutoCloseable {
     answers.put(line, new Answer(status, body instanceof String text ? text : Json.write(body)));
   }
 
-  /** The bodies of the requests with this method. */
   List<String> bodies(String method) {
     return requests.stream()
         .filter(request -> request.line().startsWith(method + " "))

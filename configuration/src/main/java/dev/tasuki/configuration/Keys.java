@@ -7,7 +7,6 @@ import dev.tasuki.signature.Signer;
 import dev.tasuki.signature.Verifier;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Keys for signatures.
@@ -24,11 +23,6 @@ public record Keys(
   public Keys {
     verifying = TasukiConfiguration.sorted(verifying);
     reviewing = TasukiConfiguration.sorted(reviewing);
-  }
-
-  /** Keys where no bundle is reviewed. */
-  public Keys(Optional<Signing> signing, SortedMap<String, String> verifying) {
-    this(signing, verifying, new TreeMap<>());
   }
 
   /**

@@ -30,7 +30,6 @@ public final class Installation {
     this.unpacked = unpacked;
   }
 
-  /** The one in this folder. */
   public static Installation at(Path folder) {
     Path home = folder.toAbsolutePath().normalize();
     return new Installation(home, Files.isDirectory(home.resolve("lib")));

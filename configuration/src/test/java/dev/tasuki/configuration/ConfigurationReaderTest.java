@@ -122,7 +122,7 @@ class ConfigurationReaderTest {
             certificate-authority-data: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t
           elsewhere: { kubeconfig: k.yml }
         """;
-    TargetLookup lookup = new TargetLookup(read(clusters, Map.of()).configuration().orElseThrow());
+    TargetLookup lookup = new TargetLookup(valid(clusters));
     assertThat(lookup.find("by-file").orElseThrow().eks()).contains("Shop_1");
     assertThat(lookup.find("by-eks").orElseThrow().eks()).contains("shop");
     assertThat(lookup.find("elsewhere").orElseThrow().eks()).isEmpty();
@@ -192,17 +192,14 @@ class ConfigurationReaderTest {
   @Test
   void aSubstituteHasTheGroupsOfWhoIsAwayUntilTheDayThatIsWritten() throws IOException {
     TasukiConfiguration read =
-        read(
-                """
+        valid(
+            """
                 people:
                   members:
                     aiko: { substitute: { by: ben, until: 2026-12-05 } }
                     ben: {}
                   groups: { "@dba": [aiko], "@sre": [ben] }
-                """,
-                Map.of())
-            .configuration()
-            .orElseThrow();
+                """);
     assertThat(read.people().groupsOf("ben", LocalDate.of(2026, 12, 4)))
         .containsExactly("@dba", "@sre");
     assertThat(read.people().groupsOf("ben", LocalDate.of(2026, 12, 5))).containsExactly("@sre");
@@ -213,13 +210,10 @@ class ConfigurationReaderTest {
   void whatIsContainedFirstNamesChangesThatThereAreAndKnowsWhatTakesThemBack() throws IOException {
     String people = "people: { members: { aiko: {} }, groups: { \"@csirt\": [aiko] } }\n";
     TasukiConfiguration read =
-        read(
-                people
-                    + "policy: { contain-first: { actions: [kubernetes.quarantine],"
-                    + " review: \"@csirt\" } }",
-                Map.of())
-            .configuration()
-            .orElseThrow();
+        valid(
+            people
+                + "policy: { contain-first: { actions: [kubernetes.quarantine],"
+                + " review: \"@csirt\" } }");
     assertThat(read.policy().containFirst())
         .contains(
             new ContainFirst(
@@ -240,7 +234,7 @@ class ConfigurationReaderTest {
 
   @Test
   void anEmptyFileIsAllDefaultsAndOnlyOwnersPassGates() throws IOException {
-    TasukiConfiguration read = read("", Map.of()).configuration().orElseThrow();
+    TasukiConfiguration read = valid("");
     assertThat(read.temporal()).isEqualTo(new Temporal("localhost:7233", "default"));
     assertThat(read.starter()).isEqualTo(new Listen("127.0.0.1", 8080, 9090));
     assertThat(read.slack()).isEmpty();
@@ -260,27 +254,22 @@ class ConfigurationReaderTest {
 
   @Test
   void timesThatAreWrittenOnceAreInTheZoneThatIsNamed() throws IOException {
-    assertThat(read("", Map.of()).configuration().orElseThrow().zone()).isEqualTo(ZoneOffset.UTC);
-    assertThat(read("zone: Asia/Tokyo", Map.of()).configuration().orElseThrow().zone())
-        .isEqualTo(ZoneId.of("Asia/Tokyo"));
+    assertThat(valid("").zone()).isEqualTo(ZoneOffset.UTC);
+    assertThat(valid("zone: Asia/Tokyo").zone()).isEqualTo(ZoneId.of("Asia/Tokyo"));
     assertThat(read("zone: Tokyo", Map.of()).text())
         .contains("\"Tokyo\" is no time zone", "Asia/Tokyo");
   }
 
   @Test
   void targetsNameThePoolOfTheirWorkersAndAWorkerThoseThatItServes() throws IOException {
-    TasukiConfiguration silent =
-        read("clusters: { a: {} }", Map.of()).configuration().orElseThrow();
+    TasukiConfiguration silent = valid("clusters: { a: {} }");
     assertThat(silent.clusters())
         .hasEntrySatisfying("a", cluster -> assertThat(cluster.pool()).isEmpty());
     assertThat(silent.worker().pools()).containsExactly("default");
     TasukiConfiguration said =
-        read(
-                "clusters: { a: { pool: production }, b: { pool: default } }\n"
-                    + "worker: { pools: [production] }",
-                Map.of())
-            .configuration()
-            .orElseThrow();
+        valid(
+            "clusters: { a: { pool: production }, b: { pool: default } }\n"
+                + "worker: { pools: [production] }");
     assertThat(said.clusters())
         .hasEntrySatisfying("a", cluster -> assertThat(cluster.pool()).contains("production"))
         .hasEntrySatisfying("b", cluster -> assertThat(cluster.pool()).isEmpty());
@@ -291,7 +280,7 @@ class ConfigurationReaderTest {
   @Test
   void stormsAreLimitedWithoutAWordAndARunbookTakesFromTheGeneralOnesWhatItDoesNotSay()
       throws IOException {
-    TasukiConfiguration silent = read("", Map.of()).configuration().orElseThrow();
+    TasukiConfiguration silent = valid("");
     assertThat(silent.storms()).isEqualTo(Storms.DEFAULT);
     Loaded said =
         read(
@@ -323,7 +312,7 @@ class ConfigurationReaderTest {
 
   @Test
   void aClusterThatDoesNotSayItsEnvironmentIsProduction() throws IOException {
-    TasukiConfiguration read = read("clusters: { a: {} }", Map.of()).configuration().orElseThrow();
+    TasukiConfiguration read = valid("clusters: { a: {} }");
     assertThat(read.clusters().values())
         .extracting(Cluster::environment)
         .containsExactly("production");
@@ -360,5 +349,9 @@ class ConfigurationReaderTest {
   /** With file names as a reader of the fixture would write them. */
   private static String rendered(Loaded loaded, Path folder) {
     return loaded.text().replace(folder + "/", "");
+  }
+
+  private TasukiConfiguration valid(String text) throws IOException {
+    return read(text, Map.of()).configuration().orElseThrow();
   }
 }

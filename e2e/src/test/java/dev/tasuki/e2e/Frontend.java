@@ -82,7 +82,6 @@ final class Frontend implements AutoCloseable {
     return client.fetchHistory(run).getEvents();
   }
 
-  /** What a run was started with. */
   Payload startInput(String run) {
     return history(run)
         .getFirst()

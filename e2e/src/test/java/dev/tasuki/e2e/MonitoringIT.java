@@ -2,12 +2,9 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.StartRequest;
 import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import io.temporal.worker.MetricsType;
 import java.io.IOException;
@@ -26,8 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -94,21 +89,7 @@ final class MonitoringIT {
   }
 
   private static void beginNeverGood(Sandbox sandbox) {
-    StarterApi.Answer answer =
-        sandbox
-            .api()
-            .post(
-                "/api/v1/runs",
-                sandbox.person(DemoPerson.TARO),
-                Json.write(
-                    new StartRequest(
-                        "never-good",
-                        Optional.of(sandbox.clusterName()),
-                        new TreeMap<>(Map.of("good", false)),
-                        Optional.of("execute"),
-                        Optional.of("to see it held"),
-                        Optional.empty())));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(202);
+    var _ = ManualStart.execute(sandbox, "never-good", Map.of("good", false), "to see it held");
   }
 
   private String metrics(Sandbox sandbox) {

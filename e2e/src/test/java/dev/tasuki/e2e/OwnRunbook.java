@@ -2,17 +2,13 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.StartRequest;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
-import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
-import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * A sandbox on a real control plane that knows a runbook of its own, beside this class, and whose
@@ -73,22 +67,7 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
 
   /** Starts a run, as Taro; its id. */
   String begin(Map<String, Object> parameters) {
-    StarterApi.Answer answer =
-        sandbox
-            .api()
-            .post(
-                "/api/v1/runs",
-                sandbox.person(DemoPerson.TARO),
-                Json.write(
-                    new StartRequest(
-                        id,
-                        Optional.of(sandbox.clusterName()),
-                        new TreeMap<>(parameters),
-                        Optional.of("execute"),
-                        Optional.of("it is slow at night"),
-                        Optional.empty())));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(202);
-    return Json.read(answer.body(), JsonNode.class).path("id").asText();
+    return ManualStart.execute(sandbox, id, parameters, "it is slow at night");
   }
 
   /** To wait for a run, and to approve it as Hanako. */

@@ -65,7 +65,6 @@ final class ShownRuns implements AutoCloseable {
             "runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
   }
 
-  /** The page of a run. */
   String page(String run) {
     return sandbox.temporalPage(run);
   }

@@ -34,7 +34,6 @@ public final class Quorum {
     return false;
   }
 
-  /** Whether the person is named, or in a group that is. */
   public static boolean inAny(Person person, List<String> named) {
     return named.stream()
         .anyMatch(one -> person.groups().contains(one) || person.name().equals(one));

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class FactChangeTest {
   private static SortedMap<String, Object> fact(String name, Object value) {
-    SortedMap<String, Object> facts = new TreeMap<>();
-    facts.put(name, value);
-    return facts;
+    return new TreeMap<>(Map.of(name, value));
   }
 
   private static List<String> between(

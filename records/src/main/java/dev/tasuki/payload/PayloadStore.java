@@ -29,7 +29,6 @@ public interface PayloadStore {
   /** Where it is, for a message to people, such as {@code /var/lib/tasuki/evidence}. */
   String place();
 
-  /** The digest that bytes are stored under. */
   static String digestOf(byte[] bytes) {
     try {
       return "sha256:"

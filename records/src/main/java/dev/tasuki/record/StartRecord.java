@@ -34,32 +34,6 @@ public record StartRecord(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
-  /** A start that belongs to no incident and is no drill. */
-  public StartRecord(
-      String workflowId,
-      String definitionDigest,
-      SortedMap<String, Object> parameters,
-      Target target,
-      Person requester,
-      Mode mode,
-      String reason,
-      Optional<AlertOrigin> alert,
-      Instant at,
-      Optional<String> bundle) {
-    this(
-        workflowId,
-        definitionDigest,
-        parameters,
-        target,
-        requester,
-        mode,
-        reason,
-        alert,
-        at,
-        bundle,
-        Optional.empty());
-  }
-
   /** A start where no bundle is in force. */
   public StartRecord(
       String workflowId,
@@ -81,6 +55,7 @@ public record StartRecord(
         reason,
         alert,
         at,
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -363,12 +363,7 @@ public record RunView(
    * @param place in the queue, from 1, as last heard; 0 if it does not wait, or has not heard
    */
   public record Lock(
-      String key, boolean held, String owner, Instant since, Optional<String> holder, int place) {
-    /** A lock of which no more is known. */
-    public Lock(String key, boolean held, String owner, Instant since) {
-      this(key, held, owner, since, Optional.empty(), 0);
-    }
-  }
+      String key, boolean held, String owner, Instant since, Optional<String> holder, int place) {}
 
   /** Input and answer of a step that were stored. */
   public record Evidence(String path, String title, String digest) {}

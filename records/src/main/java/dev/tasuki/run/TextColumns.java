@@ -9,7 +9,6 @@ final class TextColumns {
 
   private final List<List<Cell>> rows = new ArrayList<>();
 
-  /** Text and the ink it is written in. */
   record Cell(String text, Ink ink) {
     static Cell of(String text) {
       return new Cell(text, Ink.PLAIN);

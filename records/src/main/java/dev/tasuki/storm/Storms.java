@@ -18,7 +18,6 @@ public record Storms(StormLimits general, SortedMap<String, StormLimits> runbook
     runbooks = Collections.unmodifiableSortedMap(new TreeMap<>(runbooks));
   }
 
-  /** The limits of one runbook. */
   public StormLimits of(String runbook) {
     return runbooks.getOrDefault(runbook, general);
   }

@@ -29,7 +29,6 @@ public record Pause(
     return "%s is paused by %s since %s%s".formatted(what, by, since, why);
   }
 
-  /** The command that resumes it. */
   public String resume() {
     return switch (scope) {
       case RUN -> "tasuki resume " + name;

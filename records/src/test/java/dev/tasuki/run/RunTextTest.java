@@ -196,7 +196,8 @@ class RunTextTest {
                 List.of("the lights are on"),
                 START,
                 Optional.of(START.plusSeconds(60)))));
-    json.put("locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START)));
+    json.put(
+        "locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
     assertThat(text)
         .contains("Form pick: Which nodes?")

@@ -89,7 +89,8 @@ class SignatureTest {
             s.reason(),
             s.alert(),
             s.at(),
-            Optional.of("3f2a9c1@0123456789ab by reviewer-1"));
+            Optional.of("3f2a9c1@0123456789ab by reviewer-1"),
+            Optional.empty());
     refused(
         KEYS.verifier(), new Signed<>(other, signed.keyId(), signed.signature()), "does not fit");
     assertThat(KEYS.verifier().verify(KEYS.signer().sign(other)).bundle())

@@ -56,12 +56,10 @@ final class DeclaredNames {
         .findFirst();
   }
 
-  /** All ids of a frame. */
   List<String> stepsOf(Optional<Spot> frame) {
     return of(steps, frame).toList();
   }
 
-  /** All variables of a frame. */
   List<String> variablesOf(Optional<Spot> frame) {
     return of(variables, frame).toList();
   }

@@ -189,7 +189,6 @@ final class Outputs {
     }
   }
 
-  /** The type of a loop's item. */
   ValueType item(Spot spot) {
     ValueType item = items.get(spot);
     if (item == null && spot.step() instanceof Step.Loop loop) {

@@ -23,7 +23,6 @@ public record Cover(
     Optional<Template> target,
     @JsonProperty("finally") List<Step> lastly,
     List<Template> everywhere) {
-  /** Covers nothing. */
   public static final Cover NONE =
       new Cover(Optional.empty(), List.of(), List.of(), Optional.empty(), List.of());
 
@@ -54,7 +53,6 @@ public record Cover(
     return new Cover(Optional.of(other), guards, locks, target, lastly, everywhere);
   }
 
-  /** Only a gate. */
   public static Cover of(Optional<Gate> gate) {
     return new Cover(gate, List.of(), List.of(), Optional.empty(), List.of());
   }

@@ -22,15 +22,4 @@ public record Until(
     Optional<Expression> giveUp,
     OnTimeout onTimeout,
     Optional<Template> giveUpMessage,
-    Optional<String> retryFrom) {
-  /** One whose retry only reads again. */
-  public Until(
-      Expression condition,
-      Template every,
-      Template stable,
-      Template within,
-      Optional<Expression> giveUp,
-      OnTimeout onTimeout) {
-    this(condition, every, stable, within, giveUp, onTimeout, Optional.empty(), Optional.empty());
-  }
-}
+    Optional<String> retryFrom) {}

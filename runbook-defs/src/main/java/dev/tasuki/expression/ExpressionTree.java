@@ -53,7 +53,6 @@ public sealed interface ExpressionTree {
     }
   }
 
-  /** How a field is read. */
   enum Reading {
     /** {@code a.b} or {@code a["b"]}: fails if it is not there. */
     PLAIN,

@@ -55,7 +55,6 @@ public final class Expressions {
     return evaluate(expression.text(), bindings);
   }
 
-  /** Whether the condition holds. */
   public static boolean test(Expression condition, Bindings bindings) {
     Object value = evaluate(condition, bindings);
     if (value instanceof Boolean holds) {
@@ -79,7 +78,6 @@ public final class Expressions {
         : text(parsed.parts(), bindings, UnaryOperator.identity());
   }
 
-  /** The text of a template. */
   public static String text(Template template, Bindings bindings) {
     return text(template, bindings, UnaryOperator.identity());
   }

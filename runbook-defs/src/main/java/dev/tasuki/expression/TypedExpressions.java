@@ -94,7 +94,6 @@ public final class TypedExpressions {
    */
   public record Complaint(int offset, String message) {}
 
-  /** Checks one expression. */
   public Result check(String text) {
     Result known = results.get(text);
     if (known == null) {

@@ -245,7 +245,6 @@ public final class Library {
     return shipped(name -> !name.endsWith(TEST));
   }
 
-  /** The tests of the shipped runbooks. */
   public static List<SourceText> shippedTests() {
     return shipped(name -> name.endsWith(TEST));
   }

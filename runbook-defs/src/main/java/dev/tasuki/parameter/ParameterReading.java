@@ -268,47 +268,21 @@ public sealed interface ParameterReading {
     }
 
     static BigDecimal most(ParameterType type) {
-      return switch (type) {
-        case INT, NUMBER, BOOL, DURATION, TIMESTAMP -> UNBOUNDED;
-        case LIST -> LONGEST_LIST;
-        case STRING,
-            TEXT,
-            QUANTITY,
-            NAME,
-            ARN,
-            CIDR,
-            URL,
-            CLUSTER,
-            ACCOUNT,
-            PERSON,
-            GROUP,
-            RUNBOOK,
-            SECRET,
-            ATTACHMENT ->
-            LONGEST_TEXT;
-      };
+      if (type == ParameterType.LIST) {
+        return LONGEST_LIST;
+      }
+      return isText(type) ? LONGEST_TEXT : UNBOUNDED;
     }
 
     static String unit(ParameterType type) {
-      return switch (type) {
-        case INT, NUMBER, BOOL, DURATION, TIMESTAMP -> "";
-        case LIST -> " items";
-        case STRING,
-            TEXT,
-            QUANTITY,
-            NAME,
-            ARN,
-            CIDR,
-            URL,
-            CLUSTER,
-            ACCOUNT,
-            PERSON,
-            GROUP,
-            RUNBOOK,
-            SECRET,
-            ATTACHMENT ->
-            " characters";
-      };
+      if (type == ParameterType.LIST) {
+        return " items";
+      }
+      return isText(type) ? " characters" : "";
+    }
+
+    private static boolean isText(ParameterType type) {
+      return type == ParameterType.SECRET || typeOf(type) instanceof ValueType.Text;
     }
 
     static String show(ParameterType type, BigDecimal size) {

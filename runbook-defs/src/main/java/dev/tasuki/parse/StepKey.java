@@ -93,7 +93,6 @@ public enum StepKey {
     return word;
   }
 
-  /** The kinds of steps that take it. */
   public List<StepKind> kinds() {
     return switch (where) {
       case ALL -> StepKind.ALL;

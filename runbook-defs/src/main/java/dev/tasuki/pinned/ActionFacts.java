@@ -44,37 +44,6 @@ public record ActionFacts(
     chosenBy = List.copyOf(chosenBy);
   }
 
-  /** Facts that are the same for every call, of a target that takes no token. */
-  public ActionFacts(
-      String name,
-      Risk risk,
-      Repeat repeat,
-      Duration attempt,
-      Duration heartbeat,
-      Duration total,
-      Duration settle,
-      Inverse inverse,
-      Fidelity dryRun,
-      List<String> targetFields,
-      List<String> approvalFacts,
-      ValueType output) {
-    this(
-        name,
-        risk,
-        repeat,
-        attempt,
-        heartbeat,
-        total,
-        settle,
-        Optional.empty(),
-        inverse,
-        dryRun,
-        targetFields,
-        approvalFacts,
-        output,
-        List.of());
-  }
-
   /** What a run keeps of a contract. */
   public static ActionFacts of(ContractFacts facts) {
     return new ActionFacts(

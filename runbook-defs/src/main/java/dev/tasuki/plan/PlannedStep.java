@@ -100,34 +100,4 @@ public record PlannedStep(
     locks = List.copyOf(locks);
     guards = List.copyOf(guards);
   }
-
-  /** A line that nothing covers. */
-  public PlannedStep(
-      int depth,
-      Kind kind,
-      String step,
-      String title,
-      List<String> words,
-      Optional<String> when,
-      Optional<String> risk,
-      Optional<String> target,
-      Optional<String> gate,
-      Optional<String> undo,
-      Optional<String> noUndo) {
-    this(
-        depth,
-        kind,
-        step,
-        title,
-        words,
-        when,
-        risk,
-        target,
-        gate,
-        undo,
-        noUndo,
-        Optional.empty(),
-        List.of(),
-        List.of());
-  }
 }

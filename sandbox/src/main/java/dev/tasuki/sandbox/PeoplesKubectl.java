@@ -1,9 +1,7 @@
 package dev.tasuki.sandbox;
 
-import java.io.File;
-import java.nio.file.Files;
+import dev.tasuki.sandbox.tools.SearchPath;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,12 +20,7 @@ public record PeoplesKubectl(Path program, Path kubeconfig) {
    * @param path folders in which the shell looks; a program that it finds is called by its name
    */
   public String command(String path) {
-    Optional<Path> found =
-        Arrays.stream(path.split(File.pathSeparator))
-            .filter(folder -> !folder.isEmpty())
-            .map(folder -> Path.of(folder).resolve("kubectl"))
-            .filter(Files::isExecutable)
-            .findFirst();
+    Optional<Path> found = SearchPath.find(path, "kubectl");
     String called = found.equals(Optional.of(program)) ? "kubectl" : quoted(program);
     return called + " --kubeconfig " + quoted(kubeconfig);
   }

@@ -233,7 +233,6 @@ public final class Sandbox implements AutoCloseable {
     return StateFolder.NEIGHBOUR;
   }
 
-  /** That everything of it is in. */
   public Path folder() {
     return folder.path();
   }
@@ -388,17 +387,7 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private static <T> CompletableFuture<T> async(Supplier<T> work) {
-    CompletableFuture<T> future = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                future.complete(work.get());
-              } catch (RuntimeException e) {
-                future.completeExceptionally(e);
-              }
-            });
-    return future;
+    return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
   }
 
   private static <T> T done(CompletableFuture<T> future) {

@@ -55,7 +55,6 @@ public final class SandboxSlack implements AutoCloseable {
     return standIn.url().toString();
   }
 
-  /** The stand-in itself. */
   public SlackStandIn standIn() {
     return standIn;
   }

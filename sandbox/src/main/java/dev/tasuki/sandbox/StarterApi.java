@@ -61,7 +61,6 @@ public final class StarterApi {
     return last.get();
   }
 
-  /** Posts an alert's body with a token. */
   public Answer postAlert(String integration, String token, String body) {
     return send(request("/alerts/" + integration, token).POST(json(body)).build());
   }
@@ -82,7 +81,6 @@ public final class StarterApi {
     return Json.read(answer.body(), RunPage.class);
   }
 
-  /** Answers a question as this person. */
   public Answer decide(String id, DemoPerson person, DecisionRequest decision) {
     return post("/api/v1/runs/" + encoded(id) + "/decisions", person, Json.write(decision));
   }

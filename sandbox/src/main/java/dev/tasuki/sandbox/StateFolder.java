@@ -108,7 +108,6 @@ final class StateFolder implements AutoCloseable {
     return file;
   }
 
-  /** Where a secret of this name is. */
   Path secretFile(String name) {
     return folder.resolve("secrets").resolve(name);
   }

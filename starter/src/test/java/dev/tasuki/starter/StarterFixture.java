@@ -337,7 +337,8 @@ final class StarterFixture implements AutoCloseable {
   static Keys keys() {
     return new Keys(
         Optional.of(new Keys.Signing(KEYS.id(), new SecretReference("env:STARTER_KEY"))),
-        new TreeMap<>(Map.of(KEYS.id(), KEYS.publicText())));
+        new TreeMap<>(Map.of(KEYS.id(), KEYS.publicText())),
+        new TreeMap<>());
   }
 
   private static TasukiConfiguration.Integration integration(String name, String start) {

@@ -19,7 +19,6 @@ public record Place(String file, int line, int column, int length) {
     }
   }
 
-  /** The file itself. */
   public static Place ofFile(String file) {
     return new Place(file, 0, 0, 1);
   }

@@ -191,7 +191,6 @@ public enum RunbookError {
     this.meaning = meaning;
   }
 
-  /** The error of a code. */
   public static Optional<RunbookError> byId(String id) {
     return Arrays.stream(values()).filter(error -> error.id.equals(id)).findFirst();
   }

@@ -26,12 +26,10 @@ public interface BreakerWorkflow {
   /** As many alerts are ruled on at once. */
   int MOST_ASKS = 200;
 
-  /** The workflow id of a target. */
   static String idOf(String target) {
     return TYPE + ":" + target;
   }
 
-  /** The target of a workflow id. */
   static String targetOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
   }

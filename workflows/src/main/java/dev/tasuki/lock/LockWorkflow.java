@@ -22,12 +22,10 @@ public interface LockWorkflow {
   /** As many runs may wait for one lock. */
   int LONGEST_QUEUE = 1_000;
 
-  /** The workflow id of a key. */
   static String idOf(String key) {
     return TYPE + ":" + key;
   }
 
-  /** The key of a workflow id. */
   static String keyOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
   }

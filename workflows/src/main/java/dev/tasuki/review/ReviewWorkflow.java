@@ -20,7 +20,6 @@ public interface ReviewWorkflow {
   String REVIEW = "review";
   String VIEW = "view";
 
-  /** The workflow id of a run's review. */
   static String idOf(String run) {
     return TYPE + ":" + run;
   }

@@ -89,7 +89,6 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
         : tag.substring(0, tag.offsetByCodePoints(0, LONGEST));
   }
 
-  /** The tag of the runs in a state. */
   public static String tag(RunState state) {
     return tag(STATE, state.word());
   }

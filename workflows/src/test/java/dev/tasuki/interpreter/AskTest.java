@@ -23,6 +23,7 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,13 +60,11 @@ final class AskTest {
   }
 
   private static World asked(Step... steps) {
-    return World.of(SampleRunbooks.of(steps)).says("look", "nodes", List.of("n1", "n2", "n3")).go();
+    return World.of(steps).says("look", "nodes", List.of("n1", "n2", "n3")).go();
   }
 
   private static SortedMap<String, Object> nodes(Object value) {
-    SortedMap<String, Object> fields = new TreeMap<>();
-    fields.put("nodes", value);
-    return fields;
+    return new TreeMap<>(Map.of("nodes", value));
   }
 
   @Test

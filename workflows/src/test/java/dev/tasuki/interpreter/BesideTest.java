@@ -31,7 +31,7 @@ final class BesideTest {
   @Test
   void branchesRunTogetherAndAllAreAwaited() {
     World world =
-        World.of(SampleRunbooks.of(together("both", A, B), action("c", "mail")))
+        World.of(together("both", A, B), action("c", "mail"))
             .hangs("cordon")
             .hangs("drain")
             .go()
@@ -42,9 +42,7 @@ final class BesideTest {
   @Test
   void aHeldBranchDoesNotStopTheOneBeside() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    together("both", A, SampleRunbooks.group("more", B, action("c", "mail")))))
+        World.of(together("both", A, SampleRunbooks.group("more", B, action("c", "mail"))))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("drain")
             .go()
@@ -55,9 +53,7 @@ final class BesideTest {
   @Test
   void beforeUnwindingWhatRunsBesideIsAwaitedAndNothingNewBegins() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    together("both", SampleRunbooks.group("one", A, action("c", "mail")), BROKEN)))
+        World.of(together("both", SampleRunbooks.group("one", A, action("c", "mail")), BROKEN))
             .hangs("cordon")
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
@@ -69,14 +65,13 @@ final class BesideTest {
 
   @Test
   void itemsRunOneAfterTheOtherUnlessMoreAreAllowed() {
-    World world =
-        World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", ITEM))).hangs("cordon").go();
+    World world = World.of(each("each", "['n1', 'n2']", ITEM)).hangs("cordon").go();
     world.hasRan("each.0/cordon").ends("cordon").hasRan("each.0/cordon", "each.1/cordon");
     assertThat(world.lastCall("cordon").input()).containsEntry("node", "n2");
     world.ended(RunState.DONE);
 
     World two =
-        World.of(SampleRunbooks.of(each("each", "['n1', 'n2', 'n3']", 2, 1, ITEM)))
+        World.of(each("each", "['n1', 'n2', 'n3']", 2, 1, ITEM))
             .hangs("cordon")
             .hangs("cordon")
             .go();
@@ -86,7 +81,7 @@ final class BesideTest {
 
   @Test
   void aListThatIsTooLongIsHeldAndNothingBegins() {
-    World.of(SampleRunbooks.of(each("each", "['1','2','3','4','5','6']", ITEM)))
+    World.of(each("each", "['1','2','3','4','5','6']", ITEM))
         .go()
         .hasRan()
         .heldAt("each", "retry", "undo", "abort");
@@ -94,17 +89,16 @@ final class BesideTest {
 
   @Test
   void anEmptyListIsDone() {
-    World.of(SampleRunbooks.of(each("each", "[]", ITEM))).go().hasRan().ended(RunState.DONE);
+    World.of(each("each", "[]", ITEM)).go().hasRan().ended(RunState.DONE);
   }
 
   @Test
   void outsideOneSeesTheListOfItemsWithTheirStates() {
     World.of(
-            SampleRunbooks.of(
-                each("each", "['n1', 'n2']", 2, 2, onFailure(ITEM, OnFailure.CONTINUE)),
-                set("good", "steps.each.filter(e, e.state == 'done').map(e, e.item)"),
-                check("sane", "vars.good == ['n1', 'n2']", OnFailure.UNDO),
-                check("inside", "steps.each[1].steps.cordon.x.orValue(0) == 7", OnFailure.UNDO)))
+            each("each", "['n1', 'n2']", 2, 2, onFailure(ITEM, OnFailure.CONTINUE)),
+            set("good", "steps.each.filter(e, e.state == 'done').map(e, e.item)"),
+            check("sane", "vars.good == ['n1', 'n2']", OnFailure.UNDO),
+            check("inside", "steps.each[1].steps.cordon.x.orValue(0) == 7", OnFailure.UNDO))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .says("cordon", "x", 7)
         .go()
@@ -114,9 +108,7 @@ final class BesideTest {
   @Test
   void anItemInWhichAStepFailedAndWentOnHasNotFailed() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    each("each", "['n1', 'n2']", onFailure(ITEM, OnFailure.CONTINUE)), B))
+        World.of(each("each", "['n1', 'n2']", onFailure(ITEM, OnFailure.CONTINUE)), B)
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("each.0/cordon", "each.1/cordon", "b")
@@ -126,7 +118,7 @@ final class BesideTest {
 
   @Test
   void aHeldItemKeepsOthersFromBeginningUntilAPersonMovesItOn() {
-    World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", ITEM)))
+    World.of(each("each", "['n1', 'n2']", ITEM))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .heldAt("each.0/cordon", "retry", "skip", "done", "undo", "abort")
@@ -139,7 +131,7 @@ final class BesideTest {
   @Test
   void aHeldItemThatGoesOnWaitsForItsTurn() {
     World world =
-        World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", 1, 2, ITEM)))
+        World.of(each("each", "['n1', 'n2']", 1, 2, ITEM))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("cordon")
             .go()
@@ -151,11 +143,7 @@ final class BesideTest {
 
   @Test
   void anUndoGoesBackThroughItemsAndBranchesInReverse() {
-    World.of(
-            SampleRunbooks.of(
-                each("each", "['n1', 'n2']", ITEM),
-                together("both", A, action("b", "cordon")),
-                BROKEN))
+    World.of(each("each", "['n1', 'n2']", ITEM), together("both", A, action("b", "cordon")), BROKEN)
         .fails("tokened", RunbookError.TARGET_DENIED)
         .go()
         .hasRan(
@@ -174,9 +162,7 @@ final class BesideTest {
   @Test
   void aGateAroundALoopIsAskedOnceForTheWholeList() {
     World world =
-        World.of(SampleRunbooks.of(gatedGroup("act", each("each", "['n1', 'n2']", ITEM))))
-            .go()
-            .askedAt("act", 1);
+        World.of(gatedGroup("act", each("each", "['n1', 'n2']", ITEM))).go().askedAt("act", 1);
     assertThat(world.view().questions().getFirst().steps())
         .extracting(s -> s.path() + " " + s.input().get("node"))
         .containsExactly("each.0/cordon n1", "each.1/cordon n2");
@@ -186,7 +172,7 @@ final class BesideTest {
   @Test
   void twoBranchesAtOneGateWaitForTheSameQuestion() {
     World world =
-        World.of(SampleRunbooks.of(gatedGroup("act", together("both", A, action("b", "cordon")))))
+        World.of(gatedGroup("act", together("both", A, action("b", "cordon"))))
             .go()
             .askedAt("act", 1)
             .approve(World.HANAKO)
@@ -198,19 +184,9 @@ final class BesideTest {
   @Test
   void aLoopThatRanLateStopsWhatRunsAndIsHeld() {
     Step.Loop loop = each("each", "['n1', 'n2']", ITEM);
-    Step.Loop timed =
-        new Step.Loop(
-            loop.head(),
-            loop.in(),
-            loop.as(),
-            1,
-            5,
-            1,
-            loop.steps(),
-            loop.cover(),
-            Optional.of(new Template("10m")),
-            loop.onTimeout());
-    World world = World.of(SampleRunbooks.of(timed)).hangs("cordon").go();
+    Step.Loop timed = Copy.of(loop).with("timeout", Optional.of(new Template("10m"))).result();
+
+    World world = World.of(timed).hangs("cordon").go();
     world.pass(Duration.ofMinutes(10));
     assertThat(world.cancelled).hasSize(1);
     world.ends("cordon", CallFailure.reported(RunbookError.CANCELLED, "stopped"));

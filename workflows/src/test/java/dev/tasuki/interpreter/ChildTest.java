@@ -19,6 +19,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,9 +34,7 @@ final class ChildTest {
   }
 
   private static SortedMap<String, Object> count(Object value) {
-    SortedMap<String, Object> outputs = new TreeMap<>();
-    outputs.put("count", value);
-    return outputs;
+    return new TreeMap<>(Map.of("count", value));
   }
 
   @Test
@@ -138,7 +137,7 @@ final class ChildTest {
 
   @Test
   void oneThatIsLeftTouchesNothingMore() {
-    World world = World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "drain")));
+    World world = World.of(action("a", "cordon"), action("b", "drain"));
     world.hangs("drain").go().leaveRequested();
     world.ends("drain").hasRan("a", "b").ended(RunState.ABORTED);
   }

@@ -25,6 +25,7 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Guards, locks and targets. */
@@ -62,7 +63,7 @@ final class CoverTest {
     World world = World.of(both).hangs("look").hangs("drain").go();
     assertThat(world.silent).hasSize(1);
     assertThat(world.made).hasSize(1);
-    world.says("look", "ok", false).answers("look", "ok", true);
+    world.says("look", "ok", false).answers("look", Map.of("ok", true));
     world.hasRan("each.0/drain").heldAt("each.1/drain", "retry", "skip", "done", "undo", "abort");
   }
 
@@ -82,13 +83,9 @@ final class CoverTest {
   void locksAreTakenInOrderBeforeTheFirstChangeAndGivenBackAtTheEndOfTheGroup() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    group(
-                        "act",
-                        locked("nodes", "fleet"),
-                        action("seen", "look"),
-                        action("a", "cordon")),
-                    action("b", "mail")))
+                group(
+                    "act", locked("nodes", "fleet"), action("seen", "look"), action("a", "cordon")),
+                action("b", "mail"))
             .hangs("mail")
             .go();
     assertThat(world.made)
@@ -100,7 +97,7 @@ final class CoverTest {
 
   @Test
   void aLockThatIsTakenIsWaitedForAndShown() {
-    World world = World.of(SampleRunbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
+    World world = World.of(group("act", locked("nodes"), action("a", "cordon")));
     world.busy.add("prod-a/nodes");
     world.go().hasRan();
     assertThat(world.view().state()).isEqualTo(RunState.WAITING);
@@ -111,7 +108,7 @@ final class CoverTest {
 
   @Test
   void aLockThatIsNotFreeInTimeHoldsTheRun() {
-    World world = World.of(SampleRunbooks.of(group("act", locked("nodes"), action("a", "cordon"))));
+    World world = World.of(group("act", locked("nodes"), action("a", "cordon")));
     world.busy.add("prod-a/nodes");
     world.go().pass(Duration.ofMinutes(30)).heldAt("a", "retry", "skip", "done", "undo", "abort");
     assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.LOCK_BUSY.id());
@@ -123,15 +120,14 @@ final class CoverTest {
   void aLockThatIsLateHoldsOnlyWhoWaitsForIt() {
     World world =
         World.of(
-            SampleRunbooks.of(
-                together(
-                    "both",
-                    group("one", locked("nodes"), action("a", "cordon")),
-                    group(
-                        "later",
-                        Cover.NONE,
-                        pause("10m"),
-                        group("two", locked("fleet"), action("b", "drain"))))));
+            together(
+                "both",
+                group("one", locked("nodes"), action("a", "cordon")),
+                group(
+                    "later",
+                    Cover.NONE,
+                    pause("10m"),
+                    group("two", locked("fleet"), action("b", "drain")))));
     world.busy.add("prod-a/nodes");
     world.busy.add("prod-a/fleet");
     world.go().pass(Duration.ofMinutes(30)).heldAt("a", "retry", "skip", "done", "undo", "abort");
@@ -142,10 +138,9 @@ final class CoverTest {
   void aLockThatWasGivenBackIsTakenAgainForTheUndo() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    group("act", locked("nodes"), action("a", "cordon")),
-                    action("b", "drain"),
-                    finish(FinishOutcome.FAILED)))
+                group("act", locked("nodes"), action("a", "cordon")),
+                action("b", "drain"),
+                finish(FinishOutcome.FAILED))
             .hangs("drain")
             .go();
     assertThat(world.released).hasSize(1);
@@ -168,7 +163,7 @@ final class CoverTest {
 
   @Test
   void aLockThatNobodyWantsAnyMoreIsGivenBack() {
-    World world = World.of(SampleRunbooks.of(action("a", "cordon"))).hangs("cordon").go();
+    World world = World.of(action("a", "cordon")).hangs("cordon").go();
     world.granted("prod-a/old");
     assertThat(world.released).containsExactly("prod-a/old");
   }
@@ -177,10 +172,9 @@ final class CoverTest {
   void aStepMayWorkOnAnotherPlaceThanTheRun() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    group("act", on("prod-${1 + 1}"), action("a", "cordon")),
-                    action("b", "drain"),
-                    finish(FinishOutcome.FAILED)))
+                group("act", on("prod-${1 + 1}"), action("a", "cordon")),
+                action("b", "drain"),
+                finish(FinishOutcome.FAILED))
             .go()
             .hasRan("a", "b", "a/undo");
     assertThat(world.lastCall("cordon").target().name()).isEqualTo("prod-2");
@@ -192,11 +186,7 @@ final class CoverTest {
   void aGateKnowsThePlacesInside() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    group(
-                        "all",
-                        gated(Cover.NONE),
-                        group("act", on("staging"), action("a", "cordon")))))
+                group("all", gated(Cover.NONE), group("act", on("staging"), action("a", "cordon"))))
             .go()
             .askedAt("all", 1);
     String digest = world.view().questions().getFirst().digest();

@@ -37,9 +37,8 @@ final class EvidenceTest {
   void inputAndFullAnswerAreStoredAndShown() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes before"),
-                    action("a", "cordon")))
+                sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes before"),
+                action("a", "cordon"))
             .says("look", "nodes", List.of("n1", "n2"))
             .go()
             .hasRan("a")
@@ -64,10 +63,8 @@ final class EvidenceTest {
   void aHandIsToldWhatIsKeptAndWhatThatReads() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    keeping(action("first", "look"), "n", "result.nodes[0]"),
-                    keeping(
-                        action("seen", "look"), "m", "result.nodes.filter(x, x != steps.first.n)")))
+                keeping(action("first", "look"), "n", "result.nodes[0]"),
+                keeping(action("seen", "look"), "m", "result.nodes.filter(x, x != steps.first.n)"))
             .says("look", "nodes", List.of("n1", "n2"))
             .says("look", "nodes", List.of("n1", "n2"))
             .go()
@@ -85,9 +82,8 @@ final class EvidenceTest {
     kept.put("n", "n1");
     World world =
         World.of(
-                SampleRunbooks.of(
-                    sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes"),
-                    with(action("a", "cordon"), "node", "${steps.seen.n}")))
+                sealed(keeping(action("seen", "look"), "n", "result.nodes[0]"), "Nodes"),
+                with(action("a", "cordon"), "node", "${steps.seen.n}"))
             .answers("look", ActionAnswer.kept(kept, false).sealed("sha256:abc"))
             .go()
             .hasRan("a")
@@ -102,7 +98,7 @@ final class EvidenceTest {
   @Test
   void whatCannotBeStoredHasFailed() {
     World world =
-        World.of(SampleRunbooks.of(sealed(action("seen", "look"), "Nodes"), action("a", "cordon")))
+        World.of(sealed(action("seen", "look"), "Nodes"), action("a", "cordon"))
             .fails("tasuki.evidence", RunbookError.TARGET_TRANSIENT)
             .go()
             .hasRan()
@@ -113,7 +109,7 @@ final class EvidenceTest {
 
   @Test
   void aChangeIsNotRepeatedOnlyBecauseItsEvidenceCouldNotBeStored() {
-    World.of(SampleRunbooks.of(sealed(action("a", "cordon"), "What was cordoned")))
+    World.of(sealed(action("a", "cordon"), "What was cordoned"))
         .fails("tasuki.evidence", RunbookError.TARGET_TRANSIENT)
         .go()
         .heldAt("a", "retry", "undo", "abort")
@@ -124,14 +120,14 @@ final class EvidenceTest {
 
   @Test
   void anOwnProbeFindsOutWhetherALostAttemptHappened() {
-    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(probed(action("m", "mail"), "result.sent"))
         .loses("mail")
         .says("look", "sent", true)
         .go()
         .pass(Duration.ofSeconds(20))
         .hasRan("m")
         .ended(RunState.DONE);
-    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(probed(action("m", "mail"), "result.sent"))
         .loses("mail")
         .says("look", "sent", false)
         .go()
@@ -142,7 +138,7 @@ final class EvidenceTest {
 
   @Test
   void aProbeThatCannotBeReadAsksAPerson() {
-    World.of(SampleRunbooks.of(probed(action("m", "mail"), "result.sent")))
+    World.of(probed(action("m", "mail"), "result.sent"))
         .loses("mail")
         .go()
         .pass(Duration.ofSeconds(20))
@@ -194,7 +190,7 @@ final class EvidenceTest {
             Optional.of(new Template("node-drain")),
             with);
     World world =
-        World.of(SampleRunbooks.of(action("seen", "look"), finish))
+        World.of(action("seen", "look"), finish)
             .says("look", "nodes", List.of("n1"))
             .go()
             .ended(RunState.HANDED_OVER);

@@ -23,7 +23,7 @@ final class FinallyTest {
 
   @Test
   void itRunsWhenTheGroupIsLeft() {
-    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
+    World.of(group("all", lastly(TIDY), A), action("b", "drain"))
         .go()
         .hasRan("a", "tidy", "b")
         .ended(RunState.DONE);
@@ -31,7 +31,7 @@ final class FinallyTest {
 
   @Test
   void itRunsInItsOrderWhenTheRunUnwinds() {
-    World.of(SampleRunbooks.of(action("first", "cordon"), group("all", lastly(TIDY), A, BROKEN)))
+    World.of(action("first", "cordon"), group("all", lastly(TIDY), A, BROKEN))
         .fails("tokened", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("first", "a", "broken", "a/undo", "tidy", "first/undo")
@@ -40,7 +40,7 @@ final class FinallyTest {
 
   @Test
   void aGroupThatWasLeftHasNothingMoreToTidy() {
-    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), BROKEN))
+    World.of(group("all", lastly(TIDY), A), BROKEN)
         .fails("tokened", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("a", "tidy", "broken", "a/undo")
@@ -49,7 +49,7 @@ final class FinallyTest {
 
   @Test
   void aFinishInsideRunsItAndUndoesNothing() {
-    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A, finish(FinishOutcome.DONE))))
+    World.of(group("all", lastly(TIDY), A, finish(FinishOutcome.DONE)))
         .go()
         .hasRan("a", "tidy")
         .ended(RunState.DONE);
@@ -57,7 +57,7 @@ final class FinallyTest {
 
   @Test
   void eachItemHasItsOwn() {
-    World.of(SampleRunbooks.of(each("each", "['n1', 'n2']", group("all", lastly(TIDY), A))))
+    World.of(each("each", "['n1', 'n2']", group("all", lastly(TIDY), A)))
         .go()
         .hasRan("each.0/a", "each.0/tidy", "each.1/a", "each.1/tidy")
         .ended(RunState.DONE);
@@ -66,7 +66,7 @@ final class FinallyTest {
   @Test
   void oneThatFailsIsADebtForWhichTheRunIsHeldAtItsEnd() {
     World world =
-        World.of(SampleRunbooks.of(group("all", lastly(TIDY), A), action("b", "drain")))
+        World.of(group("all", lastly(TIDY), A), action("b", "drain"))
             .fails("unmail", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("a", "tidy", "b")
@@ -77,7 +77,7 @@ final class FinallyTest {
 
   @Test
   void oneThatFailsWhileUnwindingDoesNotStopTheUnwinding() {
-    World.of(SampleRunbooks.of(A, group("all", lastly(TIDY), BROKEN)))
+    World.of(A, group("all", lastly(TIDY), BROKEN))
         .fails("tokened", RunbookError.TARGET_DENIED)
         .fails("unmail", RunbookError.TARGET_DENIED)
         .go()
@@ -90,7 +90,7 @@ final class FinallyTest {
 
   @Test
   void anAbortThatLeavesThingsDoesNotRunIt() {
-    World.of(SampleRunbooks.of(group("all", lastly(TIDY), A)))
+    World.of(group("all", lastly(TIDY), A))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .abort("a", false)

@@ -32,7 +32,7 @@ final class FrozenStepTest {
 
   @Test
   void aFrozenChangeIsHeldAndGoesOnByItselfWhenTheFreezeEnds() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World world = World.of(A).switchedOff("cordon", frozen(false)).go();
     world.heldAt("a", "retry", "skip", "undo", "abort");
     assertThat(world.view().state()).isEqualTo(RunState.HELD);
     world.pass(Duration.ofHours(47)).hasRan("a");
@@ -41,14 +41,14 @@ final class FrozenStepTest {
 
   @Test
   void whatAFreezeEndsInIsAskedAnewWhereItsApprovalBecameTooOld() {
-    World world = World.of(SampleRunbooks.of(gated(action("b", "drain")))).go();
+    World world = World.of(gated(action("b", "drain"))).go();
     world.switchedOff("drain", frozen(false)).approve(World.HANAKO);
     world.pass(Duration.ofDays(2)).askedAt("b", 2).hasRan("b");
   }
 
   @Test
   void aFreezesOwnApproverLetsAStepPassAndTheHandGetsTheWord() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
+    World world = World.of(A).switchedOff("cordon", frozen(false, "@sre")).go();
     world.heldAt("a", "retry", "skip", "pass", "undo", "abort");
     world.pass("a").hasRan("a", "a").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").pass().orElseThrow().body().person())
@@ -58,32 +58,21 @@ final class FrozenStepTest {
 
   @Test
   void nobodyElseLetsItPassNorDoesWhoAskedForTheRun() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false, "@sre")).go();
+    World world = World.of(A).switchedOff("cordon", frozen(false, "@sre")).go();
     CommandRecord order = world.order(WayOn.PASS, "a", false);
     world.refused(by(order, World.STRANGER), RunbookError.NOT_APPROVER);
     world.refused(by(order, World.REQUESTER), RunbookError.REQUESTER_EXCLUDED);
-    World open = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World open = World.of(A).switchedOff("cordon", frozen(false)).go();
     open.refused(open.order(WayOn.PASS, "a", false), RunbookError.NOT_HELD);
   }
 
   private static CommandRecord by(CommandRecord order, Person person) {
-    return new CommandRecord(
-        order.workflowId(),
-        order.firstRunId(),
-        order.step(),
-        order.revision(),
-        order.wayOn(),
-        order.undo(),
-        person,
-        order.reason(),
-        order.clickId(),
-        order.at());
+    return Copy.of(order).with("person", person).result();
   }
 
   @Test
   void aFreezeThatBeganInTheMiddleIsWaitedForAndTheRestFollows() {
-    World world =
-        World.of(SampleRunbooks.of(action("b", "cordon"))).switchedOff("cordon", frozen(true)).go();
+    World world = World.of(action("b", "cordon")).switchedOff("cordon", frozen(true)).go();
     world.pass(Duration.ofDays(3)).hasRan("b", "b").ended(RunState.DONE);
     assertThat(world.lastCall("cordon").attempt()).isEqualTo(2);
   }
@@ -91,11 +80,9 @@ final class FrozenStepTest {
   @Test
   void aFrozenStepMayBeSkippedOrTriedAgainAndNothingComesOfTheEndLater() {
     World world =
-        World.of(SampleRunbooks.of(A, gated(action("b", "drain"))))
-            .switchedOff("cordon", frozen(false))
-            .go();
+        World.of(A, gated(action("b", "drain"))).switchedOff("cordon", frozen(false)).go();
     world.skip("a").pass(Duration.ofMinutes(5)).hasRan("a").askedAt("b", 1);
-    World again = World.of(SampleRunbooks.of(A)).switchedOff("cordon", frozen(false)).go();
+    World again = World.of(A).switchedOff("cordon", frozen(false)).go();
     again.retry("a").hasRan("a", "a").ended(RunState.DONE);
   }
 }

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 
 final class GateTest {
   private static World gatedDrain() {
-    return World.of(
-        SampleRunbooks.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain"))));
+    return World.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
   }
 
   @Test
@@ -64,9 +63,8 @@ final class GateTest {
   @Test
   void aDenialMayBeLeftBehindWhereTheGateSaysSo() {
     World.of(
-            SampleRunbooks.of(
-                gatedGroup("act", OnDenied.CONTINUE, action("drain", "drain")),
-                action("cordon", "cordon")))
+            gatedGroup("act", OnDenied.CONTINUE, action("drain", "drain")),
+            action("cordon", "cordon"))
         .go()
         .deny(World.HANAKO)
         .hasRan("cordon")
@@ -108,9 +106,7 @@ final class GateTest {
   void inputsThatAreOthersThanWereApprovedAreAskedAnewWithTheDifference() {
     // The checker lets no clock into inputs; the machine does not rest on that.
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    gatedGroup("act", with(action("drain", "drain"), "since", "${string(now)}"))))
+        World.of(gatedGroup("act", with(action("drain", "drain"), "since", "${string(now)}")))
             .go()
             .pass(Duration.ofMinutes(5));
     world.approve(World.HANAKO).hasRan().askedAt("act", 2);
@@ -133,11 +129,10 @@ final class GateTest {
   void inputsThatDependOnAStepInsideAreShownAsKnownLater() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    gatedGroup(
-                        "act",
-                        action("cordon", "cordon"),
-                        with(action("drain", "drain"), "grace", "${steps.cordon.grace}"))))
+                gatedGroup(
+                    "act",
+                    action("cordon", "cordon"),
+                    with(action("drain", "drain"), "grace", "${steps.cordon.grace}")))
             .says("cordon", "grace", "60s")
             .go();
     assertThat(world.view().questions().getFirst().steps().getLast().input())
@@ -160,7 +155,7 @@ final class GateTest {
 
   @Test
   void aGateOnOneActionCoversIt() {
-    World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+    World.of(gated(action("drain", "drain")))
         .go()
         .askedAt("drain", 1)
         .approve(World.HANAKO)
@@ -197,36 +192,14 @@ final class GateTest {
   }
 
   private static DecisionRecord other(DecisionRecord d, String run, String gate, String digest) {
-    return new DecisionRecord(
-        run,
-        d.firstRunId(),
-        gate,
-        d.revision(),
-        digest,
-        d.person(),
-        d.verdict(),
-        d.reason(),
-        d.clickId(),
-        d.at());
+    return Copy.of(d).with("workflowId", run).with("gate", gate).with("digest", digest).result();
   }
 
   @Test
   void toDenyNeedsAReason() {
     World world = gatedDrain().go();
     DecisionRecord d = world.decision(World.HANAKO, Verdict.DENY);
-    world.refused(
-        new DecisionRecord(
-            d.workflowId(),
-            d.firstRunId(),
-            d.gate(),
-            d.revision(),
-            d.digest(),
-            d.person(),
-            Verdict.DENY,
-            " ",
-            d.clickId(),
-            d.at()),
-        RunbookError.REASON_MISSING);
+    world.refused(Copy.of(d).with("reason", " ").result(), RunbookError.REASON_MISSING);
   }
 
   @Test

@@ -51,9 +51,7 @@ class HeldByPeopleTest {
   @Test
   void aRetryRunsWithTheInputsThatAPersonChangedUnderANewToken() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon")))
-            .fails("cordon", RunbookError.TARGET_NOT_FOUND)
-            .go();
+        World.of(action("cordon", "cordon")).fails("cordon", RunbookError.TARGET_NOT_FOUND).go();
     assertThat(world.view().held().getFirst().changeable()).containsExactly("node");
     other(world, "cordon", "n2").ended(RunState.DONE);
     assertThat(nodes(world, "cordon")).containsExactly("n1", "n2");
@@ -68,7 +66,7 @@ class HeldByPeopleTest {
   @Test
   void everyInputsThatAStepMayHaveChangedSomethingWithAreTakenBack() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+        World.of(action("cordon", "cordon"), action("more", "tokened"))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go();
@@ -79,7 +77,7 @@ class HeldByPeopleTest {
   @Test
   void inputsThatNeverRanAreNotTakenBack() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("cordon", "cordon"))))
+        World.of(gated(action("cordon", "cordon")))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .approve(World.HANAKO);
@@ -91,7 +89,7 @@ class HeldByPeopleTest {
   @Test
   void underAGateChangedInputsAreAskedAnewAndWhoChangedThemDoesNotDecide() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+        World.of(gated(action("drain", "drain")))
             .fails("drain", RunbookError.TARGET_DENIED)
             .go()
             .approve(World.HANAKO);
@@ -108,7 +106,7 @@ class HeldByPeopleTest {
 
   @Test
   void aLostAttemptThatIsRepeatedBlindlyKeepsItsInputs() {
-    World token = World.of(SampleRunbooks.of(action("t", "tokened")));
+    World token = World.of(action("t", "tokened"));
     for (int i = 0; i < 30; i++) {
       token.loses("tokened");
     }
@@ -119,11 +117,7 @@ class HeldByPeopleTest {
 
   @Test
   void whereTheEffectCannotBeLookedForOtherInputsSayThatItDidNotHappen() {
-    World world =
-        World.of(SampleRunbooks.of(action("mail", "mail")))
-            .loses("mail")
-            .go()
-            .pass(Duration.ofHours(1));
+    World world = World.of(action("mail", "mail")).loses("mail").go().pass(Duration.ofHours(1));
     other(world, "mail", "n2").ended(RunState.DONE);
     assertThat(nodes(world, "mail")).containsExactly("n1", "n2");
   }
@@ -132,9 +126,7 @@ class HeldByPeopleTest {
   void whatAFailedReadIsGivenByHandIsReadLater() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    action("seen", "look"),
-                    with(action("more", "tokened"), "x", "${steps.seen.count}")))
+                action("seen", "look"), with(action("more", "tokened"), "x", "${steps.seen.count}"))
             .fails("look", RunbookError.TARGET_DENIED)
             .go();
     RunView.Held held = world.view().held().getFirst();
@@ -153,7 +145,7 @@ class HeldByPeopleTest {
   @Test
   void whatWasDoneByHandNeedsAProofAndCanBeTakenBack() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+        World.of(action("cordon", "cordon"), action("more", "tokened"))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go();
@@ -169,9 +161,7 @@ class HeldByPeopleTest {
   void aReadThatGivesUpSaysWhichChangeItsRetryDoesNotRepeat() {
     Step.Action renewed = until("renewed", "result.ok", "0s", "5m", OnTimeout.HOLD);
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    action("renew", "cordon"), with(renewed, "update", "${steps.renew.update}")))
+        World.of(action("renew", "cordon"), with(renewed, "update", "${steps.renew.update}"))
             .says("cordon", "update", "u1")
             .says("look", "broken", "evicting took too long")
             .says("look", "ok", true)
@@ -186,12 +176,11 @@ class HeldByPeopleTest {
   void aReadThatGivesUpOnNoChangeOfTheRunSaysOnlyWhy() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    action("seen", "look"),
-                    with(
-                        until("ready", "result.ok", "0s", "5m", OnTimeout.HOLD),
-                        "node",
-                        "${steps.seen.node}")))
+                action("seen", "look"),
+                with(
+                    until("ready", "result.ok", "0s", "5m", OnTimeout.HOLD),
+                    "node",
+                    "${steps.seen.node}"))
             .says("look", "node", "n4")
             .says("look", "broken", true)
             .go();
@@ -201,7 +190,7 @@ class HeldByPeopleTest {
   @Test
   void anAssertIsNeitherSkippedNorDoneByHand() {
     World world =
-        World.of(SampleRunbooks.of(check("few", "false", OnFailure.HOLD)))
+        World.of(check("few", "false", OnFailure.HOLD))
             .go()
             .heldAt("few", "retry", "undo", "abort");
     world.refused(world.order(WayOn.DONE, "few", false), RunbookError.NOT_HELD);
@@ -215,14 +204,13 @@ class HeldByPeopleTest {
     Step own = with(action("back", "mail"), "node", "${input.node}");
     World world =
         World.of(
-                SampleRunbooks.of(
-                    gatedGroup(
-                        "act",
-                        SampleSteps.group(
-                            "in",
-                            SampleSteps.lastly(tidy, late),
-                            action("cordon", "cordon"),
-                            undoneBy(action("drain", "drain"), own)))))
+                gatedGroup(
+                    "act",
+                    SampleSteps.group(
+                        "in",
+                        SampleSteps.lastly(tidy, late),
+                        action("cordon", "cordon"),
+                        undoneBy(action("drain", "drain"), own))))
             .go();
     List<RunView.Aside> asides = world.view().questions().getFirst().asides();
     assertThat(asides)
@@ -257,19 +245,17 @@ class HeldByPeopleTest {
   void whatComesFinallyInALoopThatIsNotKnownYetIsListedOnceForAll() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    gatedGroup(
-                        "act",
-                        action("cordon", "cordon"),
-                        action("seen", "look"),
-                        SampleSteps.each(
-                            "each",
-                            "steps.seen.nodes",
-                            SampleSteps.group(
-                                "one",
-                                SampleSteps.lastly(
-                                    with(action("tidy", "tokened"), "node", "${node}")),
-                                with(action("read", "look"), "node", "${node}"))))))
+                gatedGroup(
+                    "act",
+                    action("cordon", "cordon"),
+                    action("seen", "look"),
+                    SampleSteps.each(
+                        "each",
+                        "steps.seen.nodes",
+                        SampleSteps.group(
+                            "one",
+                            SampleSteps.lastly(with(action("tidy", "tokened"), "node", "${node}")),
+                            with(action("read", "look"), "node", "${node}")))))
             .says("look", "nodes", List.of("a", "b"))
             .go();
     assertThat(world.view().questions().getFirst().asides())

@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter;
 
 import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.AnswerRecord;
 import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.DecisionRecord;
@@ -42,5 +43,15 @@ record Letter(BiConsumer<Interpreter, Instant> check, Event event) {
   static Letter of(SwitchRecord order) {
     return new Letter(
         (machine, _) -> machine.check(order), new Event.Switched(Signed.unsigned(order)));
+  }
+
+  /** The code and the words with which it is refused. */
+  String refusal(Interpreter machine, Instant now) {
+    try {
+      check.accept(machine, now);
+    } catch (RunbookException e) {
+      return e.error() + " " + e.getMessage();
+    }
+    throw new AssertionError("it was not refused");
   }
 }

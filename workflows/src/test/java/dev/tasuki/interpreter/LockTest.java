@@ -103,7 +103,7 @@ final class LockTest {
   void anUnknownStepOfARunThatLostItsLockIsRepeatedOnlyUnderIt() {
     Step.Action asking = action("a", "mail");
     World world =
-        World.of(SampleRunbooks.of(group("act", locked("nodes"), asking)))
+        World.of(group("act", locked("nodes"), asking))
             .loses("mail")
             .go()
             .pass(Duration.ofSeconds(20));
@@ -152,11 +152,10 @@ final class LockTest {
   void aRunOfWhichOneBranchWorksKeepsItsLock() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    group(
-                        "act",
-                        locked("nodes"),
-                        together("both", action("a", "cordon"), action("b", "drain")))))
+                group(
+                    "act",
+                    locked("nodes"),
+                    together("both", action("a", "cordon"), action("b", "drain"))))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .hangs("drain")
             .go();

@@ -21,7 +21,7 @@ final class LostAttemptTest {
 
   @Test
   void whatIsSafeIsRepeatedAfterSettlingWithTheSameTokenAndTheHint() {
-    World world = World.of(SampleRunbooks.of(action("cordon", "cordon"))).loses("cordon").go();
+    World world = World.of(action("cordon", "cordon")).loses("cordon").go();
     world.state("cordon", StepState.UNKNOWN).hasRan("cordon");
     world.pass(SETTLE.minusSeconds(1)).hasRan("cordon");
     world.pass(Duration.ofSeconds(1)).hasRan("cordon", "cordon").ended(RunState.DONE);
@@ -32,8 +32,7 @@ final class LostAttemptTest {
 
   @Test
   void whatTakesATokenIsRepeatedWithTheSameOne() {
-    World world =
-        World.of(SampleRunbooks.of(action("t", "tokened"))).loses("tokened").go().pass(SETTLE);
+    World world = World.of(action("t", "tokened")).loses("tokened").go().pass(SETTLE);
     world.hasRan("t", "t").ended(RunState.DONE);
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1));
   }
@@ -43,7 +42,7 @@ final class LostAttemptTest {
     TreeMap<String, Object> output = new TreeMap<>();
     output.put("instance", "i-2");
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .loses("replace")
             .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(output, true)))
             .go()
@@ -54,7 +53,7 @@ final class LostAttemptTest {
 
   @Test
   void whatTheProbeFoundNotToHaveHappenedIsRepeated() {
-    World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+    World.of(gated(action("replace", "replace")))
         .loses("replace")
         .probes("replace", new ProbeAnswer.DidNotHappen("no activity has our mark"))
         .go()
@@ -67,7 +66,7 @@ final class LostAttemptTest {
   @Test
   void nothingIsProbedBeforeItHasSettled() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .loses("replace")
             .go()
             .approve(World.HANAKO)
@@ -78,7 +77,7 @@ final class LostAttemptTest {
   @Test
   void aPersonIsAskedWhereTheProbeCannotTell() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .loses("replace")
             .probes("replace", new ProbeAnswer.CannotTell("two marks"))
             .go()
@@ -93,7 +92,7 @@ final class LostAttemptTest {
   @Test
   void aPersonIsAskedWhereTheProbeFails() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .loses("replace")
             .fails("replace/probe", RunbookError.TARGET_DENIED)
             .go()
@@ -107,8 +106,7 @@ final class LostAttemptTest {
 
   @Test
   void whatCannotBeLookedForIsRepeatedOnlyByAPerson() {
-    World world =
-        World.of(SampleRunbooks.of(action("mail", "mail"))).loses("mail").go().pass(SETTLE);
+    World world = World.of(action("mail", "mail")).loses("mail").go().pass(SETTLE);
     world.heldAt("mail", "done", "retry", "undo", "abort").pass(Duration.ofDays(3)).hasRan("mail");
     world.retry("mail").hasRan("mail", "mail").ended(RunState.DONE);
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1));
@@ -116,7 +114,7 @@ final class LostAttemptTest {
 
   @Test
   void anUnansweredRequestIsAsUnknownAsALostWorker() {
-    World.of(SampleRunbooks.of(action("mail", "mail")))
+    World.of(action("mail", "mail"))
         .fails("mail", RunbookError.OUTCOME_UNKNOWN)
         .go()
         .pass(SETTLE)
@@ -126,7 +124,7 @@ final class LostAttemptTest {
   @Test
   void whatNeverStartedIsScheduledAgainWithoutAProbe() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .neverStarts("replace")
             .go()
             .approve(World.HANAKO);
@@ -137,7 +135,7 @@ final class LostAttemptTest {
 
   @Test
   void aLostAttemptWhoseTimeIsUpIsNotRepeatedButAskedAbout() {
-    World.of(SampleRunbooks.of(timeout(action("cordon", "cordon"), "10s")))
+    World.of(timeout(action("cordon", "cordon"), "10s"))
         .loses("cordon")
         .go()
         .pass(SETTLE)
@@ -148,7 +146,7 @@ final class LostAttemptTest {
   @Test
   void passingTroubleIsRepeatedWithGrowingPauses() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon")))
+        World.of(action("cordon", "cordon"))
             .fails("cordon", RunbookError.TARGET_TRANSIENT)
             .fails("cordon", RunbookError.TARGET_UNSENT)
             .go();
@@ -160,16 +158,14 @@ final class LostAttemptTest {
   @Test
   void aThrottledStepWaitsAsLongAsTheTargetAsks() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon")))
-            .throttled("cordon", Duration.ofSeconds(45))
-            .go();
+        World.of(action("cordon", "cordon")).throttled("cordon", Duration.ofSeconds(45)).go();
     world.pass(Duration.ofSeconds(44)).hasRan("cordon");
     world.pass(Duration.ofSeconds(1)).hasRan("cordon", "cordon").ended(RunState.DONE);
   }
 
   @Test
   void passingTroubleEndsWithTheStepsTime() {
-    World world = World.of(SampleRunbooks.of(timeout(action("cordon", "cordon"), "10s")));
+    World world = World.of(timeout(action("cordon", "cordon"), "10s"));
     for (int i = 0; i < 5; i++) {
       world.fails("cordon", RunbookError.TARGET_TRANSIENT);
     }
@@ -183,7 +179,7 @@ final class LostAttemptTest {
   @Test
   void afterAConflictWhatWasApprovedIsComparedAgain() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .fails("replace", RunbookError.TARGET_CONFLICT)
             .seesUid("replace", "u1")
             .seesUid("replace", "u1")

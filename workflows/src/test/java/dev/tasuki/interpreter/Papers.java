@@ -75,19 +75,7 @@ final class Papers {
   /** The same order, which fills something in. */
   CommandRecord order(WayOn way, String step, SortedMap<String, Object> fields, String proof) {
     CommandRecord bare = order(way, step, false);
-    return new CommandRecord(
-        run.workflowId(),
-        bare.firstRunId(),
-        step,
-        bare.revision(),
-        way,
-        false,
-        World.HANAKO,
-        "because",
-        bare.clickId(),
-        now.get(),
-        fields,
-        proof);
+    return Copy.of(bare).with("fields", fields).with("proof", proof).result();
   }
 
   AnswerRecord answer(Person person, String step, SortedMap<String, Object> fields) {

@@ -29,7 +29,7 @@ final class PatienceTest {
   private static final Person BREAKER = new Person("ken", List.of("@breakers"));
 
   private static World drain(List<String> escalation, Optional<BreakGlass> glass) {
-    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+    return World.of(gated(action("drain", "drain")))
         .policy(
             new GatePolicy(
                 List.of(List.of("@sre")), HALF_AN_HOUR, Duration.ofHours(1), escalation, glass))
@@ -119,7 +119,7 @@ final class PatienceTest {
   }
 
   private static World containing(String... actions) {
-    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+    return World.of(gated(action("drain", "drain")))
         .policy(
             new GatePolicy(
                 List.of(List.of("@sre")),
@@ -160,7 +160,7 @@ final class PatienceTest {
   @Test
   void theRunDoesNotEndBeforeItsReviewIsAskedFor() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+        World.of(gated(action("drain", "drain")))
             .policy(
                 new GatePolicy(
                     List.of(List.of("@sre")),
@@ -179,7 +179,7 @@ final class PatienceTest {
 
   @Test
   void whatCannotBeTakenBackIsApprovedByTypingTheName() {
-    World world = World.of(SampleRunbooks.of(gated(action("wipe", "wipe")))).go();
+    World world = World.of(gated(action("wipe", "wipe"))).go();
     assertThat(question(world).confirm()).isEqualTo("prod-a");
     world.refused(world.decision(World.HANAKO, Verdict.APPROVE), RunbookError.CONFIRMATION_MISSING);
     world.refused(typed(world, "prod-b"), RunbookError.CONFIRMATION_MISSING);
@@ -188,44 +188,16 @@ final class PatienceTest {
 
   @Test
   void aDenialNeedsNothingTyped() {
-    World.of(SampleRunbooks.of(gated(action("wipe", "wipe"))))
-        .go()
-        .deny(World.HANAKO)
-        .hasRan()
-        .ended(RunState.DENIED);
+    World.of(gated(action("wipe", "wipe"))).go().deny(World.HANAKO).hasRan().ended(RunState.DENIED);
   }
 
   private static DecisionRecord broken(World world, Person person, String reason) {
     DecisionRecord d = world.decision(person, Verdict.APPROVE);
-    return new DecisionRecord(
-        d.workflowId(),
-        d.firstRunId(),
-        d.gate(),
-        d.revision(),
-        d.digest(),
-        person,
-        d.verdict(),
-        reason,
-        d.clickId(),
-        d.at(),
-        "",
-        true);
+    return Copy.of(d).with("reason", reason).with("breakGlass", true).result();
   }
 
   private static DecisionRecord typed(World world, String text) {
     DecisionRecord d = world.decision(World.HANAKO, Verdict.APPROVE);
-    return new DecisionRecord(
-        d.workflowId(),
-        d.firstRunId(),
-        d.gate(),
-        d.revision(),
-        d.digest(),
-        d.person(),
-        d.verdict(),
-        d.reason(),
-        d.clickId(),
-        d.at(),
-        text,
-        false);
+    return Copy.of(d).with("confirmation", text).result();
   }
 }

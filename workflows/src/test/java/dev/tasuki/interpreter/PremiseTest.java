@@ -19,6 +19,7 @@ import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A run whose reason is gone ends by itself, and changes nothing more. */
@@ -167,7 +168,7 @@ final class PremiseTest {
   void aQuestionThatIsAskedAfterTheAlertIsOverSaysSoFromTheBeginning() {
     World world =
         World.alerted(SampleRunbooks.of(action("first", "look"), gated(action("d", "drain"))));
-    world.hangs("look").go().alertResolved().answers("look", "ok", true).askedAt("d", 1);
+    world.hangs("look").go().alertResolved().answers("look", Map.of("ok", true)).askedAt("d", 1);
     assertThat(world.view().questions().getFirst().differences())
         .singleElement()
         .asString()

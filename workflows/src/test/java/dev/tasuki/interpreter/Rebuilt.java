@@ -46,7 +46,8 @@ final class Rebuilt {
                 "it is ill",
                 alert,
                 World.BEGIN,
-                Optional.of(World.BUNDLE)));
+                Optional.of(World.BUNDLE),
+                Optional.empty()));
     this.machine =
         new Interpreter(runbook, start, World.RUN, LINEAGE, new RunMemory(), World.BEGIN);
   }

@@ -5,6 +5,7 @@ import static dev.tasuki.interpreter.SampleRunbooks.gated;
 import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.interpreter.SampleRunbooks.timeout;
 import static dev.tasuki.interpreter.SampleRunbooks.with;
+import static dev.tasuki.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.interpreter.protocol.CallFailure;
@@ -28,7 +29,7 @@ final class RefusalTest {
   @Test
   void whatWasRefusedIsNoChangeAndIsNotTakenBack() {
     World world =
-        World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "cordon")))
+        World.of(action("a", "cordon"), action("b", "cordon"))
             .says("cordon", "changed", true)
             .refuses("cordon", RunbookError.TARGET_DENIED, "the API server answered 403")
             .go();
@@ -39,7 +40,7 @@ final class RefusalTest {
   @Test
   void whatWasLostBeforeARefusalMayStillHaveHappened() {
     World world =
-        World.of(SampleRunbooks.of(action("t", "tokened")))
+        World.of(action("t", "tokened"))
             .loses("tokened")
             .refuses("tokened", RunbookError.TARGET_DENIED, "no")
             .go()
@@ -52,7 +53,7 @@ final class RefusalTest {
 
   @Test
   void aRunThatAnOlderBuildBeganTakesBackWhatWasRefused() {
-    World.of(SampleRunbooks.of(action("a", "cordon")))
+    World.of(action("a", "cordon"))
         .refuses("cordon", RunbookError.TARGET_DENIED, "no")
         .goBy(1)
         .abort("", true)
@@ -62,7 +63,7 @@ final class RefusalTest {
   @Test
   void anInputThatKeepsTheQuestionFromBeingAskedCanBeMended() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("drain", "drain"))))
+        World.of(gated(action("drain", "drain")))
             .refuses("drain/look", RunbookError.TARGET_INVALID, "it needs \"force: true\"")
             .go()
             .heldAt("drain", "retry", "undo", "abort");
@@ -75,9 +76,7 @@ final class RefusalTest {
   @Test
   void insideAGroupTheStepIsHeldThatKeepsTheQuestionFromBeingAsked() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
+        World.of(gatedGroup("act", action("a", "cordon"), action("drain", "drain")))
             .refuses("drain/look", RunbookError.TARGET_INVALID, "it needs \"force: true\"")
             .go()
             .heldAt("drain", "retry", "undo", "abort");
@@ -89,9 +88,7 @@ final class RefusalTest {
   @Test
   void aStepThatKeepsAQuestionFromBeingAskedIsTriedAgainAsItIsOrGivenUp() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    gatedGroup("act", action("a", "cordon"), action("drain", "drain"))))
+        World.of(gatedGroup("act", action("a", "cordon"), action("drain", "drain")))
             .refuses("drain/look", RunbookError.TARGET_DENIED, "no")
             .refuses("drain/look", RunbookError.TARGET_DENIED, "no")
             .go()
@@ -104,10 +101,9 @@ final class RefusalTest {
   void whoChangesAnInputIsToldWhichStepsKeepIt() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    with(action("a", "cordon"), "node", "${target.name}"),
-                    with(action("b", "cordon"), "node", "${target.name}"),
-                    with(action("c", "cordon"), "node", "n7")))
+                with(action("a", "cordon"), "node", "${target.name}"),
+                with(action("b", "cordon"), "node", "${target.name}"),
+                with(action("c", "cordon"), "node", "n7"))
             .refuses("cordon", RunbookError.TARGET_NOT_FOUND, "no such node")
             .hangs("cordon")
             .go();
@@ -121,15 +117,11 @@ final class RefusalTest {
     SortedMap<String, Object> hint = new TreeMap<>();
     hint.put("line", "1 of 2 pods are gone; shop/db-0 waits for budget db");
     CallFailure cutOff =
-        new CallFailure(
-            RunbookError.OUTCOME_UNKNOWN,
-            "no answer came in time",
-            false,
-            true,
-            Optional.empty(),
-            Optional.of(hint));
-    World world =
-        World.of(SampleRunbooks.of(timeout(action("drain", "drain"), "1m"))).hangs("drain").go();
+        failure(RunbookError.OUTCOME_UNKNOWN, "no answer came in time")
+            .with("lost", true)
+            .with("hint", Optional.of(hint))
+            .result();
+    World world = World.of(timeout(action("drain", "drain"), "1m")).hangs("drain").go();
     world.pass(Duration.ofMinutes(1)).ends("drain", cutOff).pass(Duration.ofMinutes(1));
     assertThat(world.view().held().getFirst().why()).contains("shop/db-0 waits for budget db");
   }

@@ -28,8 +28,7 @@ final class ResetTest {
 
   @Test
   void whatIsSafeIsNotRepeatedBeforeAPersonSaysSo() {
-    World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon"))).setBack("cordon", RESET).go();
+    World world = World.of(action("cordon", "cordon")).setBack("cordon", RESET).go();
     world.state("cordon", StepState.UNKNOWN).pass(SETTLE.minusSeconds(1));
     assertThat(world.view().held()).isEmpty();
     world.pass(Duration.ofSeconds(1)).heldAt("cordon", "done", "retry", "undo", "abort");
@@ -43,9 +42,7 @@ final class ResetTest {
   @Test
   void oneWordOfAPersonHoldsForEverythingThatMayBeRepeated() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    action("a", "cordon"), action("b", "tokened"), action("c", "cordon")))
+        World.of(action("a", "cordon"), action("b", "tokened"), action("c", "cordon"))
             .setBack("cordon", RESET)
             .go()
             .pass(SETTLE)
@@ -57,11 +54,7 @@ final class ResetTest {
 
   @Test
   void aTokenIsNotSentAgainSinceNobodyKnowsWhichOneWasUsedLast() {
-    World world =
-        World.of(SampleRunbooks.of(action("t", "tokened")))
-            .setBack("tokened", RESET)
-            .go()
-            .pass(SETTLE);
+    World world = World.of(action("t", "tokened")).setBack("tokened", RESET).go().pass(SETTLE);
     world.hasRan("t").heldAt("t", "done", "retry", "undo", "abort");
     assertThat(world.view().held().getFirst().code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
     world.retry("t").hasRan("t", "t").ended(RunState.DONE);
@@ -71,7 +64,7 @@ final class ResetTest {
   @Test
   void aProbeLooksForWhateverAnAttemptGroupOfTheLostPartDid() {
     World world =
-        World.of(SampleRunbooks.of(action("replace", "replace")))
+        World.of(action("replace", "replace"))
             .setBack("replace", RESET)
             .probes("replace", new ProbeAnswer.DidNotHappen("nothing has our mark"))
             .go()
@@ -93,7 +86,7 @@ final class ResetTest {
   @Test
   void anotherResetIsAskedAboutAnew() {
     World world =
-        World.of(SampleRunbooks.of(action("a", "cordon"), action("b", "drain")))
+        World.of(action("a", "cordon"), action("b", "drain"))
             .setBack("cordon", RESET)
             .setBack("drain", "reset, now run-3")
             .go()
@@ -108,7 +101,7 @@ final class ResetTest {
   @Test
   void whatCannotBeLookedForIsAskedAboutEvenAfterTheResetIsAcknowledged() {
     World world =
-        World.of(SampleRunbooks.of(action("a", "cordon"), action("mail", "mail")))
+        World.of(action("a", "cordon"), action("mail", "mail"))
             .setBack("cordon", RESET)
             .setBack("mail", RESET)
             .go()
@@ -121,18 +114,14 @@ final class ResetTest {
 
   @Test
   void whatAPersonSaysDidNotHappenRunsOnce() {
-    World world =
-        World.of(SampleRunbooks.of(action("mail", "mail")))
-            .setBack("mail", RESET)
-            .go()
-            .pass(SETTLE);
+    World world = World.of(action("mail", "mail")).setBack("mail", RESET).go().pass(SETTLE);
     world.retry("mail").hasRan("mail", "mail").ended(RunState.DONE);
     assertThat(world.lastCall("mail").cleared()).containsExactly(RESET);
   }
 
   @Test
   void whatTheProbeFindsNeedsNoPerson() {
-    World.of(SampleRunbooks.of(action("replace", "replace")))
+    World.of(action("replace", "replace"))
         .setBack("replace", RESET)
         .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(new TreeMap<>(), true)))
         .go()
@@ -144,7 +133,7 @@ final class ResetTest {
   @Test
   void approvalsFromBeforeAreAskedForAnew() {
     World world =
-        World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+        World.of(gated(action("replace", "replace")))
             .setBack("replace", RESET)
             .probes("replace", new ProbeAnswer.DidNotHappen("no activity has our mark"))
             .go();
@@ -158,17 +147,7 @@ final class ResetTest {
     RunView.Question question = world.view().questions().getFirst();
     assertThat(question.differences()).singleElement().asString().contains("set back");
     world.refused(
-        new DecisionRecord(
-            before.workflowId(),
-            before.firstRunId(),
-            before.gate(),
-            before.revision(),
-            before.digest(),
-            World.TARO,
-            Verdict.APPROVE,
-            "",
-            "replayed",
-            before.at()),
+        Copy.of(before).with("person", World.TARO).with("clickId", "replayed").result(),
         RunbookError.QUESTION_CHANGED);
     world.approve(World.HANAKO).hasRan("replace", "replace").ended(RunState.DONE);
     assertThat(world.lastCall("replace").cleared()).containsExactly(RESET);
@@ -177,9 +156,7 @@ final class ResetTest {
   @Test
   void aGateOfAGroupIsAskedAnewForWhatIsStillToCome() {
     World world =
-        World.of(
-                SampleRunbooks.of(
-                    gatedGroup("act", action("cordon", "cordon"), action("drain", "drain"))))
+        World.of(gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")))
             .setBack("drain", RESET)
             .go()
             .approve(World.HANAKO)
@@ -193,9 +170,8 @@ final class ResetTest {
   void undoingStopsAtAResetToo() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    undoneBy(action("cordon", "cordon"), action("back", "uncordon")),
-                    action("mail", "mail")))
+                undoneBy(action("cordon", "cordon"), action("back", "uncordon")),
+                action("mail", "mail"))
             .hangs("mail")
             .setBack("uncordon", RESET)
             .go()
@@ -209,8 +185,7 @@ final class ResetTest {
   @Test
   void aRunThatIsOnItsWayOutUndoesWhatMayHaveHappened() {
     World world =
-        World.of(
-                SampleRunbooks.of(undoneBy(action("cordon", "cordon"), action("back", "uncordon"))))
+        World.of(undoneBy(action("cordon", "cordon"), action("back", "uncordon")))
             .setBack("cordon", RESET)
             .go()
             .abort("", true);

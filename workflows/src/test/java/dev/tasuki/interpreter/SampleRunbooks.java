@@ -155,7 +155,9 @@ public final class SampleRunbooks {
                     new Template(stable),
                     new Template(within),
                     Optional.of(new Expression("has(result.broken)")),
-                    late)))
+                    late,
+                    Optional.empty(),
+                    Optional.empty())))
         .build();
   }
 

@@ -21,6 +21,7 @@ import dev.tasuki.definition.Template;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -103,9 +104,7 @@ public final class SampleSteps {
   }
 
   public static SortedMap<String, Expression> expressions(String name, String expression) {
-    SortedMap<String, Expression> values = new TreeMap<>();
-    values.put(name, new Expression(expression));
-    return values;
+    return new TreeMap<>(Map.of(name, new Expression(expression)));
   }
 
   public static Step.Wait pause(String time) {
@@ -220,21 +219,7 @@ public final class SampleSteps {
   /** The runbook, which is worth running as long as these guards hold. */
   public static PinnedRunbook onPremise(PinnedRunbook runbook, String... guards) {
     RunbookDefinition d = runbook.definition();
-    RunbookDefinition now =
-        new RunbookDefinition(
-            d.id(),
-            d.title(),
-            d.category(),
-            d.owner(),
-            d.summary(),
-            d.target(),
-            d.maxDuration(),
-            d.parameters(),
-            d.triggers(),
-            d.cover(),
-            guarded(guards).guards(),
-            d.outputs(),
-            d.body());
+    RunbookDefinition now = Copy.of(d).with("premise", guarded(guards).guards()).result();
     return new PinnedRunbook(now, runbook.guards(), runbook.runbooks(), runbook.actions());
   }
 }

@@ -111,13 +111,9 @@ abstract class ScriptedCalls<W> {
     return reply(
         activity,
         new Reply.Fails(
-            new CallFailure(
-                RunbookError.TARGET_THROTTLED,
-                "slow down",
-                false,
-                false,
-                Optional.of(delay),
-                Optional.empty())));
+            failure(RunbookError.TARGET_THROTTLED, "slow down")
+                .with("delay", Optional.of(delay))
+                .result()));
   }
 
   W loses(String activity) {
@@ -126,13 +122,10 @@ abstract class ScriptedCalls<W> {
     return reply(
         activity,
         new Reply.Fails(
-            new CallFailure(
-                RunbookError.OUTCOME_UNKNOWN,
-                "no answer came",
-                false,
-                true,
-                Optional.empty(),
-                Optional.of(hint))));
+            failure(RunbookError.OUTCOME_UNKNOWN, "no answer came")
+                .with("lost", true)
+                .with("hint", Optional.of(hint))
+                .result()));
   }
 
   /** The hand sees that the run was set back, and does not act. */
@@ -140,16 +133,9 @@ abstract class ScriptedCalls<W> {
     return reply(
         activity,
         new Reply.Fails(
-            new CallFailure(
-                RunbookError.RUN_RESET,
-                "did not act",
-                false,
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(reset),
-                Optional.empty(),
-                false)));
+            failure(RunbookError.RUN_RESET, "did not act")
+                .with("reset", Optional.of(reset))
+                .result()));
   }
 
   /** A switch keeps the hand from acting. */
@@ -157,29 +143,18 @@ abstract class ScriptedCalls<W> {
     return reply(
         activity,
         new Reply.Fails(
-            new CallFailure(
-                by.kind() == Standstill.Kind.PAUSE ? RunbookError.PAUSED : RunbookError.FROZEN,
-                "target prod-a is paused by taro",
-                false,
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(by),
-                false)));
+            failure(
+                    by.kind() == Standstill.Kind.PAUSE ? RunbookError.PAUSED : RunbookError.FROZEN,
+                    "target prod-a is paused by taro")
+                .with("standstill", Optional.of(by))
+                .result()));
   }
 
   W neverStarts(String activity) {
     return reply(
         activity,
         new Reply.Fails(
-            new CallFailure(
-                RunbookError.NO_WORKER,
-                "no worker",
-                true,
-                false,
-                Optional.empty(),
-                Optional.empty())));
+            failure(RunbookError.NO_WORKER, "no worker").with("neverStarted", true).result()));
   }
 
   W probes(String action, ProbeAnswer answer) {
@@ -215,5 +190,9 @@ abstract class ScriptedCalls<W> {
 
   private static Target place(TargetRequest request) {
     return new Target(request.name(), "cluster", "other", "eu-west-1", "staging", "@dba");
+  }
+
+  static Copy<CallFailure> failure(RunbookError code, String message) {
+    return Copy.of(CallFailure.reported(code, message));
   }
 }

@@ -11,7 +11,9 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -29,17 +31,18 @@ final class ShippedNodeReplaceTest {
     return tree("{\"name\":\"%s\",\"uid\":\"uid-%s\",\"ready\":%s}".formatted(name, name, ready));
   }
 
+  /** A list of nodes, in which those that are not ready come first. */
+  private static SortedMap<String, Object> nodes(List<String> notReady, String... ready) {
+    List<Object> items = new ArrayList<>();
+    notReady.forEach(name -> items.add(node(name, false)));
+    List.of(ready).forEach(name -> items.add(node(name, true)));
+    return new TreeMap<>(Map.of("items", items));
+  }
+
   private static SortedMap<String, Object> fleet(boolean firstReady) {
-    SortedMap<String, Object> output = new TreeMap<>();
-    output.put(
-        "items",
-        List.of(
-            node("n1", firstReady),
-            node("n2", true),
-            node("n3", true),
-            node("n4", true),
-            node("n5", true)));
-    return output;
+    return firstReady
+        ? nodes(List.of(), "n1", "n2", "n3", "n4", "n5")
+        : nodes(List.of("n1"), "n2", "n3", "n4", "n5");
   }
 
   private static SortedMap<String, Object> parameters() {
@@ -71,16 +74,7 @@ final class ShippedNodeReplaceTest {
   }
 
   private static SortedMap<String, Object> whole() {
-    SortedMap<String, Object> output = new TreeMap<>();
-    output.put(
-        "items",
-        List.of(
-            node("n2", true),
-            node("n3", true),
-            node("n4", true),
-            node("n5", true),
-            node("n6", true)));
-    return output;
+    return nodes(List.of(), "n2", "n3", "n4", "n5", "n6");
   }
 
   @Test
@@ -101,33 +95,10 @@ final class ShippedNodeReplaceTest {
   /** The Node object of an earlier replacement is in the first list and vanishes later. */
   @Test
   void anOldNodeThatLingersAtTheBeginningIsNotMissedAtTheEnd() {
-    SortedMap<String, Object> lingering = fleet(false);
-    lingering.put(
-        "items",
-        List.of(
-            node("old", false),
-            node("n1", false),
-            node("n2", true),
-            node("n3", true),
-            node("n4", true),
-            node("n5", true),
-            node("n7", true),
-            node("n8", true),
-            node("n9", true),
-            node("n10", true)));
-    SortedMap<String, Object> after = new TreeMap<>();
-    after.put(
-        "items",
-        List.of(
-            node("n2", true),
-            node("n3", true),
-            node("n4", true),
-            node("n5", true),
-            node("n7", true),
-            node("n8", true),
-            node("n9", true),
-            node("n10", true),
-            node("n6", true)));
+    SortedMap<String, Object> lingering =
+        nodes(List.of("old", "n1"), "n2", "n3", "n4", "n5", "n7", "n8", "n9", "n10");
+    SortedMap<String, Object> after =
+        nodes(List.of(), "n2", "n3", "n4", "n5", "n7", "n8", "n9", "n10", "n6");
     World world =
         new World(SHIPPED, Mode.EXECUTE, parameters())
             .says("kubernetes.list", lingering)

@@ -22,7 +22,7 @@ final class StaleApprovalTest {
       "drain did not act, since it is not as it was approved: uid: was \"u1\", is \"u2\"";
 
   private static World gatedDrain() {
-    return World.of(SampleRunbooks.of(gated(action("drain", "drain"))));
+    return World.of(gated(action("drain", "drain")));
   }
 
   private static List<String> differences(World world) {
@@ -165,11 +165,10 @@ final class StaleApprovalTest {
   void ofAChangeWhoseInputWasKnownLaterItsOwnLookIsWhatTheHandChecks() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    gatedGroup(
-                        "act",
-                        action("cordon", "cordon"),
-                        with(action("drain", "drain"), "grace", "${steps.cordon.grace}"))))
+                gatedGroup(
+                    "act",
+                    action("cordon", "cordon"),
+                    with(action("drain", "drain"), "grace", "${steps.cordon.grace}")))
             .says("cordon", "grace", "60s")
             .seesUid("drain", "u2")
             .seesUid("drain", "u3")
@@ -203,7 +202,7 @@ final class StaleApprovalTest {
 
   @Test
   void whereALostAttemptDidNotHappenAStaleApprovalIsAskedAgain() {
-    World.of(SampleRunbooks.of(gated(action("replace", "replace"))))
+    World.of(gated(action("replace", "replace")))
         .loses("replace")
         .probes("replace", new ProbeAnswer.DidNotHappen("it runs"))
         .fails("replace", RunbookError.APPROVAL_STALE, SAID)

@@ -31,7 +31,7 @@ final class StandstillTest {
 
   @Test
   void aChangeThatAHandRefusedWaitsAndSaysForWhat() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", BEFORE).go();
+    World world = World.of(A).switchedOff("cordon", BEFORE).go();
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
     assertThat(world.view().now()).isEqualTo("paused: target prod-a is paused by taro");
     assertThat(world.state("a", StepState.WAITING).view().changes()).isEmpty();
@@ -41,7 +41,7 @@ final class StandstillTest {
 
   @Test
   void itCostsNothingWhileItWaitsAndGoesOnByItselfWhenItIsTold() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", BEFORE).go();
+    World world = World.of(A).switchedOff("cordon", BEFORE).go();
     int calls = world.made.size();
     world.pass(Duration.ofDays(30));
     assertThat(world.made).hasSize(calls);
@@ -52,11 +52,7 @@ final class StandstillTest {
 
   @Test
   void aHintThatCameTooEarlyIsAskedForAgain() {
-    World world =
-        World.of(SampleRunbooks.of(A))
-            .switchedOff("cordon", BEFORE)
-            .switchedOff("cordon", BEFORE)
-            .go();
+    World world = World.of(A).switchedOff("cordon", BEFORE).switchedOff("cordon", BEFORE).go();
     world.lifted();
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
     assertThat(asked(world)).isEqualTo(2);
@@ -65,7 +61,7 @@ final class StandstillTest {
 
   @Test
   void aDrainThatWasStoppedBetweenTwoEvictionsGoesOnWhereItWas() {
-    World world = World.of(SampleRunbooks.of(gated(B))).go();
+    World world = World.of(gated(B)).go();
     world.switchedOff("drain", MIDWAY).approve(World.HANAKO);
     assertThat(world.view().changes()).hasSize(1);
     world.pass(Duration.ofMinutes(5)).lifted().hasRan("b", "b").ended(RunState.DONE);
@@ -74,7 +70,7 @@ final class StandstillTest {
 
   @Test
   void whatWasNotTouchedIsAskedAnewWhenItsApprovalBecameTooOld() {
-    World world = World.of(SampleRunbooks.of(gated(B))).go();
+    World world = World.of(gated(B)).go();
     world.switchedOff("drain", BEFORE).approve(World.HANAKO);
     world.pass(Duration.ofHours(3)).lifted().askedAt("b", 2).hasRan("b");
   }
@@ -82,7 +78,7 @@ final class StandstillTest {
   @Test
   void timeStandsStillForAStepThatWaits() {
     World world =
-        World.of(SampleRunbooks.of(A))
+        World.of(A)
             .fails("cordon", RunbookError.TARGET_TRANSIENT)
             .switchedOff("cordon", BEFORE)
             .go()
@@ -93,13 +89,13 @@ final class StandstillTest {
 
   @Test
   void whatWasNotTouchedIsNotUndone() {
-    World world = World.of(SampleRunbooks.of(A)).switchedOff("cordon", BEFORE).go();
+    World world = World.of(A).switchedOff("cordon", BEFORE).go();
     world.abort("", true).hasRan("a").ended(RunState.ABORTED);
   }
 
   @Test
   void anUndoWaitsTooAndSaysSo() {
-    World world = World.of(SampleRunbooks.of(A, B)).hangs("drain").go();
+    World world = World.of(A, B).hangs("drain").go();
     world.switchedOff("uncordon", BEFORE).abort("", true);
     world.ends("drain", CallFailure.reported(RunbookError.CANCELLED, "stopped"));
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
@@ -109,7 +105,7 @@ final class StandstillTest {
 
   @Test
   void aLostAttemptThatWaitsIsAskedAboutWhenTheRunIsLeft() {
-    World world = World.of(SampleRunbooks.of(action("t", "tokened"))).loses("tokened").go();
+    World world = World.of(action("t", "tokened")).loses("tokened").go();
     world.switchedOff("tokened", BEFORE).pass(Duration.ofMinutes(5)).state("t", StepState.UNKNOWN);
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
     world.abort("", true).heldAt("t", "done", "skip", "abort");
@@ -118,7 +114,7 @@ final class StandstillTest {
   @Test
   void whereNobodyWouldTellItAPersonIsAsked() {
     World world =
-        World.of(SampleRunbooks.of(A))
+        World.of(A)
             .switchedOff("cordon", BEFORE)
             .fails("tasuki.switches", RunbookError.SWITCHES_UNKNOWN)
             .go()
@@ -128,7 +124,7 @@ final class StandstillTest {
 
   @Test
   void nothingNewIsBegunInARunThatIsPausedItself() {
-    World world = World.of(SampleRunbooks.of(action("r", "look"), A)).hangs("look").go();
+    World world = World.of(action("r", "look"), A).hangs("look").go();
     world.turn(true).ends("look").hasRan();
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
     assertThat(world.view().now()).contains("is paused by taro", "tasuki resume " + World.ID);
@@ -137,27 +133,23 @@ final class StandstillTest {
 
   @Test
   void whatPeopleDecideCountsWhileARunIsPaused() {
-    World world = World.of(SampleRunbooks.of(gated(B))).go().turn(true);
+    World world = World.of(gated(B)).go().turn(true);
     world.approve(World.HANAKO).hasRan();
     world.turn(false).hasRan("b").ended(RunState.DONE);
   }
 
   @Test
   void anAttemptThatIsToBeRepeatedWaitsForTheRun() {
-    World world =
-        World.of(SampleRunbooks.of(A))
-            .fails("cordon", RunbookError.TARGET_TRANSIENT)
-            .go()
-            .turn(true);
+    World world = World.of(A).fails("cordon", RunbookError.TARGET_TRANSIENT).go().turn(true);
     world.pass(Duration.ofDays(1)).hasRan("a");
     world.turn(false).hasRan("a", "a").ended(RunState.DONE);
   }
 
   @Test
   void aPausedRunCanBeLeftAtOnceAndUndoneWhenItIsResumed() {
-    World left = World.of(SampleRunbooks.of(A, gated(B))).go().turn(true);
+    World left = World.of(A, gated(B)).go().turn(true);
     left.abort("", false).hasRan("a").ended(RunState.ABORTED);
-    World undone = World.of(SampleRunbooks.of(A, gated(B))).go().turn(true);
+    World undone = World.of(A, gated(B)).go().turn(true);
     undone.abort("", true).hasRan("a");
     assertThat(undone.view().state()).isEqualTo(RunState.PAUSED);
     undone.turn(false).hasRan("a", "a/undo").ended(RunState.ABORTED);
@@ -165,7 +157,7 @@ final class StandstillTest {
 
   @Test
   void anOrderOfAnotherRunOrFromBeforeIsRefused() {
-    World world = World.of(SampleRunbooks.of(gated(B))).go().turn(true);
+    World world = World.of(gated(B)).go().turn(true);
     world.refused(order("other", Instant.MAX), RunbookError.USAGE_WRONG);
     world.refused(order(World.ID, Instant.EPOCH), RunbookError.SWITCH_REFUSED);
   }

@@ -36,12 +36,11 @@ final class StepsTest {
   void stepsRunInOrderAndSeeWhatCameBefore() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    action("fleet", "look"),
-                    group(
-                        "inner",
-                        check("few", "steps.fleet.ill < 3", OnFailure.UNDO),
-                        with(action("cordon", "cordon"), "why", "${steps.fleet.ill} ill"))))
+                action("fleet", "look"),
+                group(
+                    "inner",
+                    check("few", "steps.fleet.ill < 3", OnFailure.UNDO),
+                    with(action("cordon", "cordon"), "why", "${steps.fleet.ill} ill")))
             .says("look", "ill", 2)
             .go();
     world.hasRan("cordon").ended(RunState.DONE);
@@ -50,10 +49,7 @@ final class StepsTest {
 
   @Test
   void whenDecidesWhetherAStepRuns() {
-    World.of(
-            SampleRunbooks.of(
-                action("fleet", "look"),
-                when(action("cordon", "cordon"), "state.fleet == 'failed'")))
+    World.of(action("fleet", "look"), when(action("cordon", "cordon"), "state.fleet == 'failed'"))
         .go()
         .hasRan()
         .state("cordon", StepState.SKIPPED)
@@ -64,12 +60,8 @@ final class StepsTest {
   void aStepThatMayNotHaveRunIsAnOptional() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    when(action("extra", "look"), "false"),
-                    with(
-                        action("cordon", "cordon"),
-                        "why",
-                        "${steps.extra.reason.orValue('nothing')}")))
+                when(action("extra", "look"), "false"),
+                with(action("cordon", "cordon"), "why", "${steps.extra.reason.orValue('nothing')}"))
             .go();
     assertThat(world.lastCall("cordon").input()).containsEntry("why", "nothing");
   }
@@ -93,7 +85,7 @@ final class StepsTest {
   @Test
   void aDefiniteFailureHoldsAndRetryIsANewGroupWithANewToken() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon")))
+        World.of(action("cordon", "cordon"))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("cordon", "retry", "skip", "done", "undo", "abort");
@@ -105,7 +97,7 @@ final class StepsTest {
 
   @Test
   void aHeldStepMayBeSkippedWhereNobodyNeedsItsOutput() {
-    World.of(SampleRunbooks.of(action("cordon", "cordon"), action("more", "tokened")))
+    World.of(action("cordon", "cordon"), action("more", "tokened"))
         .fails("cordon", RunbookError.TARGET_NOT_FOUND)
         .go()
         .skip("cordon")
@@ -118,9 +110,8 @@ final class StepsTest {
   void aHeldStepWhoseOutputIsReadLaterCannotBeSkipped() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    action("cordon", "cordon"),
-                    with(action("more", "tokened"), "x", "${steps.cordon.x}")))
+                action("cordon", "cordon"),
+                with(action("more", "tokened"), "x", "${steps.cordon.x}"))
             .fails("cordon", RunbookError.TARGET_NOT_FOUND)
             .go()
             .heldAt("cordon", "retry", "done", "undo", "abort");
@@ -130,7 +121,7 @@ final class StepsTest {
   @Test
   void commandsForAnOlderHoldAreRefused() {
     World world =
-        World.of(SampleRunbooks.of(action("cordon", "cordon")))
+        World.of(action("cordon", "cordon"))
             .fails("cordon", RunbookError.TARGET_DENIED)
             .fails("cordon", RunbookError.TARGET_DENIED)
             .go();
@@ -141,9 +132,7 @@ final class StepsTest {
 
   @Test
   void aFailureThatMayBeLeftBehindIs() {
-    World.of(
-            SampleRunbooks.of(
-                onFailure(action("cordon", "cordon"), OnFailure.CONTINUE), action("b", "tokened")))
+    World.of(onFailure(action("cordon", "cordon"), OnFailure.CONTINUE), action("b", "tokened"))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("cordon", "b")
@@ -153,9 +142,7 @@ final class StepsTest {
 
   @Test
   void anUnknownOutcomeIsNeverLeftBehind() {
-    World.of(
-            SampleRunbooks.of(
-                onFailure(action("mail", "mail"), OnFailure.CONTINUE), action("b", "tokened")))
+    World.of(onFailure(action("mail", "mail"), OnFailure.CONTINUE), action("b", "tokened"))
         .loses("mail")
         .go()
         .pass(Duration.ofMinutes(1))
@@ -166,7 +153,7 @@ final class StepsTest {
   @Test
   void untilRepeatsTillItHasHeldLongEnough() {
     World world =
-        World.of(SampleRunbooks.of(until("ok", "result.ready", "30s", "5m", OnTimeout.HOLD)))
+        World.of(until("ok", "result.ready", "30s", "5m", OnTimeout.HOLD))
             .says("look", "ready", false)
             .says("look", "ready", true)
             .says("look", "ready", false)
@@ -181,7 +168,7 @@ final class StepsTest {
 
   @Test
   void aReadThatNeverAnsweredIsNotLateButFailed() {
-    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1s", OnTimeout.CONTINUE)))
+    World.of(until("ok", "result.ready", "0s", "1s", OnTimeout.CONTINUE))
         .fails("ok", RunbookError.TARGET_TRANSIENT)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
@@ -189,10 +176,8 @@ final class StepsTest {
 
   @Test
   void untilThatIsLateHoldsOrGoesOn() {
-    World late =
-        World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.HOLD)));
-    World on =
-        World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "1m", OnTimeout.CONTINUE)));
+    World late = World.of(until("ok", "result.ready", "0s", "1m", OnTimeout.HOLD));
+    World on = World.of(until("ok", "result.ready", "0s", "1m", OnTimeout.CONTINUE));
     for (int i = 0; i < 10; i++) {
       late.says("look", "ready", false);
       on.says("look", "ready", false);
@@ -203,11 +188,11 @@ final class StepsTest {
 
   @Test
   void giveUpFailsAtOnceAndADenialIsNeverNotYet() {
-    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
+    World.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE))
         .says("look", "broken", true)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
-    World.of(SampleRunbooks.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE)))
+    World.of(until("ok", "result.ready", "0s", "5m", OnTimeout.CONTINUE))
         .fails("look", RunbookError.TARGET_DENIED)
         .go()
         .heldAt("ok", "retry", "skip", "done", "undo", "abort");
@@ -217,10 +202,9 @@ final class StepsTest {
   void aHeldAssertIsTriedAgainAfterReadingAfresh() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    action("fleet", "look"),
-                    check("few", "steps.fleet.ill < 3", OnFailure.HOLD),
-                    action("cordon", "cordon")))
+                action("fleet", "look"),
+                check("few", "steps.fleet.ill < 3", OnFailure.HOLD),
+                action("cordon", "cordon"))
             .says("look", "ill", 5)
             .says("look", "ill", 1)
             .go()
@@ -232,11 +216,10 @@ final class StepsTest {
   void aLateGroupStopsWhatRunsInItAndRetryGoesOnThere() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    within(
-                        group("act", action("cordon", "cordon"), action("t", "tokened")),
-                        "10m",
-                        OnTimeout.HOLD)))
+                within(
+                    group("act", action("cordon", "cordon"), action("t", "tokened")),
+                    "10m",
+                    OnTimeout.HOLD))
             .hangs("tokened")
             .go()
             .pass(Duration.ofMinutes(10));
@@ -249,14 +232,13 @@ final class StepsTest {
   @Test
   void aLateGroupMayUndo() {
     World.of(
-            SampleRunbooks.of(
-                within(
-                    group(
-                        "act",
-                        action("cordon", "cordon"),
-                        until("ok", "result.ready", "0s", "1h", OnTimeout.HOLD)),
-                    "10m",
-                    OnTimeout.UNDO)))
+            within(
+                group(
+                    "act",
+                    action("cordon", "cordon"),
+                    until("ok", "result.ready", "0s", "1h", OnTimeout.HOLD)),
+                "10m",
+                OnTimeout.UNDO))
         .hangs("look")
         .go()
         .pass(Duration.ofMinutes(10))
@@ -290,7 +272,7 @@ final class StepsTest {
 
   @Test
   void anExpressionWithoutAValueHoldsTheStep() {
-    World.of(SampleRunbooks.of(with(action("cordon", "cordon"), "x", "${steps.nowhere.y}")))
+    World.of(with(action("cordon", "cordon"), "x", "${steps.nowhere.y}"))
         .go()
         .hasRan()
         .heldAt("cordon", "retry", "skip", "done", "undo", "abort");
@@ -298,7 +280,7 @@ final class StepsTest {
 
   @Test
   void everyCallAndTimerSaysWhatItIs() {
-    World world = World.of(SampleRunbooks.of(action("cordon", "cordon"))).loses("cordon").go();
+    World world = World.of(action("cordon", "cordon")).loses("cordon").go();
     assertThat(world.made.getFirst().summary()).isEqualTo("cordon n1 · attempt 1");
     assertThat(world.started.getFirst().summary()).isEqualTo("cordon n1 · settle");
   }
@@ -307,15 +289,13 @@ final class StepsTest {
   void theMarkdownTellsAStrangerWhatIsGoingOnAndHowToAnswer() {
     String waiting =
         RunMarkdown.of(
-            World.of(SampleRunbooks.of(action("a", "cordon"), gated(action("drain", "drain"))))
-                .go()
-                .view());
+            World.of(action("a", "cordon"), gated(action("drain", "drain"))).go().view());
     assertThat(waiting)
         .contains("Changed so far:", "- a n1 · can be undone", "Replace it?")
         .contains("tasuki approve " + World.ID + " drain", "@sre or @dba");
     String held =
         RunMarkdown.of(
-            World.of(SampleRunbooks.of(action("a", "cordon")))
+            World.of(action("a", "cordon"))
                 .fails("cordon", RunbookError.TARGET_DENIED)
                 .go()
                 .view());
@@ -324,7 +304,7 @@ final class StepsTest {
 
   @Test
   void thePageOfARunHasTheTimesOfItsReaders() {
-    RunView asking = World.of(SampleRunbooks.of(gated(action("drain", "drain")))).go().view();
+    RunView asking = World.of(gated(action("drain", "drain"))).go().view();
     Instant until = asking.questions().getFirst().expires();
     String page =
         RunMarkdown.of(new Glance(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));
@@ -339,13 +319,12 @@ final class StepsTest {
   void whatNobodyNamedStandsInTheMarkdownOnlyWhereItKeepsTheRun() {
     World good =
         World.of(
-                SampleRunbooks.of(
-                    check("assert-1", "1 < 2", OnFailure.HOLD),
-                    check("enough", "2 < 3", OnFailure.HOLD),
-                    gated(action("drain", "drain"))))
+                check("assert-1", "1 < 2", OnFailure.HOLD),
+                check("enough", "2 < 3", OnFailure.HOLD),
+                gated(action("drain", "drain")))
             .go();
     assertThat(RunMarkdown.of(good.view())).contains("enough", "drain").doesNotContain("assert-1");
-    World held = World.of(SampleRunbooks.of(check("assert-1", "2 < 1", OnFailure.HOLD))).go();
+    World held = World.of(check("assert-1", "2 < 1", OnFailure.HOLD)).go();
     assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("assert-1");
   }
 }

@@ -28,11 +28,10 @@ final class ThinkingTest {
   void whatIsNamedKeepsItsKindAndIsReadLater() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    set("limit", "duration('90m')"),
-                    set("twice", "[vars.limit, vars.limit + vars.limit]"),
-                    check("sane", "vars.twice[1] == duration('3h')", OnFailure.UNDO),
-                    with(action("a", "cordon"), "node", "${vars.limit}")))
+                set("limit", "duration('90m')"),
+                set("twice", "[vars.limit, vars.limit + vars.limit]"),
+                check("sane", "vars.twice[1] == duration('3h')", OnFailure.UNDO),
+                with(action("a", "cordon"), "node", "${vars.limit}"))
             .go()
             .ended(RunState.DONE);
     assertThat(world.lastCall("cordon").input()).containsEntry("node", "PT1H30M");
@@ -40,7 +39,7 @@ final class ThinkingTest {
 
   @Test
   void aWaitIsATimerThatPeopleCanRead() {
-    World world = World.of(SampleRunbooks.of(pause("7d"), action("a", "cordon"))).go();
+    World world = World.of(pause("7d"), action("a", "cordon")).go();
     world.hasRan().state("pause", StepState.WAITING);
     assertThat(world.started.getFirst().summary()).contains("waits until 2026-11-29T09:00:00Z");
     world.pass(Duration.ofDays(7)).hasRan("a").ended(RunState.DONE);
@@ -48,20 +47,17 @@ final class ThinkingTest {
 
   @Test
   void aWaitForAMomentThatHasPassedIsOver() {
-    World.of(SampleRunbooks.of(pause("${run.started}"), action("a", "cordon")))
-        .go()
-        .ended(RunState.DONE);
+    World.of(pause("${run.started}"), action("a", "cordon")).go().ended(RunState.DONE);
   }
 
   @Test
   void aWaitBeyondFourHundredDaysIsHeld() {
-    World.of(SampleRunbooks.of(pause("401d"))).go().heldAt("pause", "retry", "undo", "abort");
+    World.of(pause("401d")).go().heldAt("pause", "retry", "undo", "abort");
   }
 
   @Test
   void aWaitInAGroupThatRanLateGoesOnToTheSameMoment() {
-    World world =
-        World.of(SampleRunbooks.of(within(group("all", pause("1h")), "40m", OnTimeout.HOLD))).go();
+    World world = World.of(within(group("all", pause("1h")), "40m", OnTimeout.HOLD)).go();
     world.pass(Duration.ofMinutes(50)).heldAt("all", "retry", "undo", "abort");
     world.retry("all").pass(Duration.ofMinutes(10)).ended(RunState.DONE);
   }
@@ -78,9 +74,8 @@ final class ThinkingTest {
   @Test
   void theFirstCaseThatHoldsIsTaken() {
     World.of(
-            SampleRunbooks.of(
-                choose("pick", "1 < 2", action("a", "cordon"), action("b", "cordon")),
-                choose("again", "1 > 2", action("c", "cordon"), action("d", "cordon"))))
+            choose("pick", "1 < 2", action("a", "cordon"), action("b", "cordon")),
+            choose("again", "1 > 2", action("c", "cordon"), action("d", "cordon")))
         .go()
         .hasRan("a", "d")
         .state("b", StepState.NOT_RUN)
@@ -91,14 +86,13 @@ final class ThinkingTest {
   void aBlockSeesOnlyItsParametersAndGivesItsOutputs() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    set("node", "'n7'"),
-                    block(
-                        "prepare",
-                        "${vars.node}",
-                        "params.node + '!'",
-                        with(action("cordon", "cordon"), "node", "${params.node}")),
-                    with(action("after", "drain"), "node", "${steps.prepare.what}")))
+                set("node", "'n7'"),
+                block(
+                    "prepare",
+                    "${vars.node}",
+                    "params.node + '!'",
+                    with(action("cordon", "cordon"), "node", "${params.node}")),
+                with(action("after", "drain"), "node", "${steps.prepare.what}"))
             .go()
             .hasRan("prepare/cordon", "after")
             .ended(RunState.DONE);
@@ -111,14 +105,13 @@ final class ThinkingTest {
   void aGateKnowsWhatABlockInsideWillDo() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    gatedGroup(
-                        "act",
-                        block(
-                            "prepare",
-                            "n9",
-                            "params.node",
-                            with(action("cordon", "cordon"), "node", "${params.node}")))))
+                gatedGroup(
+                    "act",
+                    block(
+                        "prepare",
+                        "n9",
+                        "params.node",
+                        with(action("cordon", "cordon"), "node", "${params.node}"))))
             .go()
             .askedAt("act", 1);
     assertThat(world.view().questions().getFirst().steps().getFirst().input())
@@ -130,9 +123,8 @@ final class ThinkingTest {
   void onlyWhatIsKeptIsTheOutput() {
     World world =
         World.of(
-                SampleRunbooks.of(
-                    keeping(action("seen", "look"), "first", "result.nodes[0]"),
-                    with(action("a", "cordon"), "node", "${steps.seen.first}")))
+                keeping(action("seen", "look"), "first", "result.nodes[0]"),
+                with(action("a", "cordon"), "node", "${steps.seen.first}"))
             .says("look", "nodes", List.of("n4", "n5"))
             .go()
             .ended(RunState.DONE);
@@ -143,11 +135,10 @@ final class ThinkingTest {
   @Test
   void whatIsKeptIsTheResultOfUntil() {
     World.of(
-            SampleRunbooks.of(
-                keeping(
-                    until("ready", "result.count == 2", "0s", "5m", OnTimeout.HOLD),
-                    "count",
-                    "size(result.nodes)")))
+            keeping(
+                until("ready", "result.count == 2", "0s", "5m", OnTimeout.HOLD),
+                "count",
+                "size(result.nodes)"))
         .says("look", "nodes", List.of("n4"))
         .says("look", "nodes", List.of("n4", "n5"))
         .go()

@@ -2,11 +2,11 @@ package dev.tasuki.interpreter;
 
 import static dev.tasuki.interpreter.SampleRunbooks.action;
 import static dev.tasuki.interpreter.SampleRunbooks.timeout;
+import static dev.tasuki.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
@@ -20,20 +20,13 @@ final class TokenTest {
   private static final String RESET = "reset, now run-2";
 
   private static World hanging() {
-    return World.of(SampleRunbooks.of(timeout(action("t", "tokened"), "2h"))).hangs("tokened").go();
+    return World.of(timeout(action("t", "tokened"), "2h")).hangs("tokened").go();
   }
 
   private static World lostAfter(World world, Duration duration) {
     world.pass(duration);
     return world.ends(
-        "tokened",
-        new CallFailure(
-            RunbookError.OUTCOME_UNKNOWN,
-            "no answer",
-            false,
-            true,
-            java.util.Optional.empty(),
-            java.util.Optional.empty()));
+        "tokened", failure(RunbookError.OUTCOME_UNKNOWN, "no answer").with("lost", true).result());
   }
 
   @Test
@@ -67,7 +60,7 @@ final class TokenTest {
   @Test
   void afterAResetTheTokenCountsAsUsedSinceTheRunBegan() {
     World world =
-        World.of(SampleRunbooks.of(action("look", "look"), action("t", "tokened")))
+        World.of(action("look", "look"), action("t", "tokened"))
             .hangs("look")
             .setBack("tokened", RESET)
             .go()
@@ -82,7 +75,7 @@ final class TokenTest {
   @Test
   void aLostAttemptDoesNotHideBehindALaterOneThatIsRefused() {
     World world =
-        World.of(SampleRunbooks.of(action("t", "tokened")))
+        World.of(action("t", "tokened"))
             .loses("tokened")
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()

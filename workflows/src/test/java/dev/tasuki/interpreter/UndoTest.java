@@ -9,6 +9,7 @@ import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.interpreter.SampleRunbooks.undoneBy;
 import static dev.tasuki.interpreter.SampleRunbooks.with;
 import static dev.tasuki.interpreter.SampleSteps.together;
+import static dev.tasuki.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
@@ -24,7 +25,6 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.UndoState;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -35,8 +35,7 @@ final class UndoTest {
 
   @Test
   void aFailureThatUndoesUnwindsInReverseAndFails() {
-    World world =
-        World.of(SampleRunbooks.of(A, B, BROKEN)).fails("tokened", RunbookError.TARGET_DENIED).go();
+    World world = World.of(A, B, BROKEN).fails("tokened", RunbookError.TARGET_DENIED).go();
     world.hasRan("a", "b", "c", "b/undo", "a/undo").ended(RunState.FAILED);
     assertThat(world.view().changes())
         .filteredOn(c -> !c.path().equals("c"))
@@ -48,7 +47,7 @@ final class UndoTest {
   @Test
   void anUndoThatTheCatalogueWantsOrderedWaitsForAPerson() {
     World world =
-        World.of(SampleRunbooks.of(A, action("k", "contain"), BROKEN))
+        World.of(A, action("k", "contain"), BROKEN)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .hasRan("a", "k", "c")
@@ -61,7 +60,7 @@ final class UndoTest {
   @Test
   void anUndoThatNobodyOrdersIsLeftByAnAbort() {
     World world =
-        World.of(SampleRunbooks.of(A, action("k", "contain"), BROKEN))
+        World.of(A, action("k", "contain"), BROKEN)
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .abort("", false)
@@ -72,7 +71,7 @@ final class UndoTest {
 
   @Test
   void aRefusalUndoesWhatWasDone() {
-    World.of(SampleRunbooks.of(A, check("sane", "1 > 2", OnFailure.UNDO)))
+    World.of(A, check("sane", "1 > 2", OnFailure.UNDO))
         .go()
         .hasRan("a", "a/undo")
         .ended(RunState.REFUSED);
@@ -80,7 +79,7 @@ final class UndoTest {
 
   @Test
   void whatReportedNoChangeIsNotUndone() {
-    World.of(SampleRunbooks.of(A, finish(FinishOutcome.REFUSED)))
+    World.of(A, finish(FinishOutcome.REFUSED))
         .changesNothing("cordon")
         .go()
         .hasRan("a")
@@ -89,7 +88,7 @@ final class UndoTest {
 
   @Test
   void whoIsCancelledWhileItRestsForAnotherExecutionUnwindsInThisOne() {
-    World.of(SampleRunbooks.of(A, B))
+    World.of(A, B)
         .hangs("cordon")
         .go()
         .rest()
@@ -101,7 +100,7 @@ final class UndoTest {
 
   @Test
   void whatHadSettledWhileItRestedIsKnownToHaveSettledWhenItIsCancelled() {
-    World.of(SampleRunbooks.of(together("both", action("t", "tokened"), action("d", "drain"))))
+    World.of(together("both", action("t", "tokened"), action("d", "drain")))
         .loses("tokened")
         .hangs("drain")
         .go()
@@ -115,12 +114,12 @@ final class UndoTest {
 
   @Test
   void nothingIsUndoneWhileItRestsForAnotherExecution() {
-    World.of(SampleRunbooks.of(A, B)).hangs("cordon").go().rest().ends("cordon").hasRan("a");
+    World.of(A, B).hangs("cordon").go().rest().ends("cordon").hasRan("a");
   }
 
   @Test
   void whatFailedHalfWayIsUndoneToo() {
-    World.of(SampleRunbooks.of(onFailure(A, OnFailure.UNDO)))
+    World.of(onFailure(A, OnFailure.UNDO))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
         .hasRan("a", "a/undo")
@@ -129,18 +128,12 @@ final class UndoTest {
 
   @Test
   void whatNeverStartedIsNotUndone() {
-    World world = World.of(SampleRunbooks.of(A)).hangs("cordon").go().abort("", true);
+    World world = World.of(A).hangs("cordon").go().abort("", true);
     assertThat(world.cancelled).hasSize(1);
     world
         .ends(
             "cordon",
-            new CallFailure(
-                RunbookError.CANCELLED,
-                "never handed out",
-                true,
-                false,
-                Optional.empty(),
-                Optional.empty()))
+            failure(RunbookError.CANCELLED, "never handed out").with("neverStarted", true).result())
         .hasRan("a")
         .ended(RunState.ABORTED);
   }
@@ -148,7 +141,7 @@ final class UndoTest {
   @Test
   void anOwnUndoSeesTheInputsThatTheStepRanWith() {
     Step.Action undo = with(action("back", "uncordon"), "node", "${input.node}");
-    World world = World.of(SampleRunbooks.of(undoneBy(A, undo), finish(FinishOutcome.FAILED))).go();
+    World world = World.of(undoneBy(A, undo), finish(FinishOutcome.FAILED)).go();
     world.hasRan("a", "a/undo/back").ended(RunState.FAILED);
     assertThat(world.lastCall("uncordon").input()).containsEntry("node", "n1");
   }
@@ -156,7 +149,7 @@ final class UndoTest {
   @Test
   void aPersonMayHaveAHeldRunUndoneAndItFails() {
     World world =
-        World.of(SampleRunbooks.of(A, action("c", "tokened")))
+        World.of(A, action("c", "tokened"))
             .fails("tokened", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("c", "retry", "skip", "done", "undo", "abort");
@@ -166,7 +159,7 @@ final class UndoTest {
 
   @Test
   void whatNobodyKnowsIsAskedBeforeAPersonsUndoGoesOn() {
-    World world = World.of(SampleRunbooks.of(A, action("mail", "mail"))).loses("mail").go();
+    World world = World.of(A, action("mail", "mail")).loses("mail").go();
     world
         .pass(Duration.ofSeconds(20))
         .heldAt("mail", "done", "retry", "undo", "abort")
@@ -177,7 +170,7 @@ final class UndoTest {
 
   @Test
   void aDenialUndoesWhatWasDoneBefore() {
-    World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
+    World.of(A, gated(action("drain", "drain")))
         .go()
         .deny(World.HANAKO)
         .hasRan("a", "a/undo")
@@ -186,7 +179,7 @@ final class UndoTest {
 
   @Test
   void aFinishThatIsGoodUndoesNothing() {
-    World.of(SampleRunbooks.of(A, finish(FinishOutcome.NO_ACTION), B))
+    World.of(A, finish(FinishOutcome.NO_ACTION), B)
         .go()
         .hasRan("a")
         .ended(RunState.NO_ACTION)
@@ -196,7 +189,7 @@ final class UndoTest {
   @Test
   void anUndoThatFailsIsADebtAndTheOthersAreStillUndone() {
     World world =
-        World.of(SampleRunbooks.of(A, B, finish(FinishOutcome.FAILED)))
+        World.of(A, B, finish(FinishOutcome.FAILED))
             .fails("uncordon", RunbookError.TARGET_DENIED)
             .go();
     world.hasRan("a", "b", "b/undo", "a/undo").heldAt("b/undo", "retry", "done", "abort");
@@ -209,7 +202,7 @@ final class UndoTest {
   @Test
   void aDebtMayBeLeftAndStaysOpen() {
     World world =
-        World.of(SampleRunbooks.of(A, finish(FinishOutcome.FAILED)))
+        World.of(A, finish(FinishOutcome.FAILED))
             .fails("uncordon", RunbookError.TARGET_DENIED)
             .go()
             .heldAt("a/undo", "retry", "done", "abort");
@@ -223,7 +216,7 @@ final class UndoTest {
   @Test
   void anAbortWhileAChangeIsUnderWayWaitsForItsOutcomeBeforeItUndoes() {
     World world =
-        World.of(SampleRunbooks.of(gatedGroup("act", A, action("drain", "drain"), B)))
+        World.of(gatedGroup("act", A, action("drain", "drain"), B))
             .hangs("drain")
             .go()
             .approve(World.HANAKO);
@@ -241,7 +234,7 @@ final class UndoTest {
   void anAbortAfterALostAttemptFindsOutFirst() {
     TreeMap<String, Object> output = new TreeMap<>();
     World world =
-        World.of(SampleRunbooks.of(A, gated(action("replace", "replace"))))
+        World.of(A, gated(action("replace", "replace")))
             .loses("replace")
             .probes("replace", new ProbeAnswer.Happened(new ActionAnswer(output, true)))
             .go()
@@ -255,7 +248,7 @@ final class UndoTest {
   @Test
   void anAbortAsksFirstWhereNobodyCanFindOut() {
     World world =
-        World.of(SampleRunbooks.of(A, action("mail", "mail")))
+        World.of(A, action("mail", "mail"))
             .loses("mail")
             .go()
             .abort("", true)
@@ -266,7 +259,7 @@ final class UndoTest {
 
   @Test
   void anAbortOfAStepWithUnknownOutcomeUndoesItAsIfItHappened() {
-    World.of(SampleRunbooks.of(A, action("mail", "mail")))
+    World.of(A, action("mail", "mail"))
         .loses("mail")
         .go()
         .pass(Duration.ofSeconds(20))
@@ -278,7 +271,7 @@ final class UndoTest {
   @Test
   void anAbortThatLeavesThingsListsWhatIsLeft() {
     World world =
-        World.of(SampleRunbooks.of(A, onFailure(action("drain", "drain"), OnFailure.HOLD)))
+        World.of(A, onFailure(action("drain", "drain"), OnFailure.HOLD))
             .fails("drain", RunbookError.TARGET_DENIED)
             .go()
             .abort("drain", false)
@@ -290,7 +283,7 @@ final class UndoTest {
   @Test
   void aCancelInTemporalUndoesAndAborts() {
     World world =
-        World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
+        World.of(A, gated(action("drain", "drain")))
             .go()
             .askedAt("drain", 1)
             .cancelInTemporal()
@@ -302,7 +295,7 @@ final class UndoTest {
   @Test
   void whoCancelledIsUnknownWhereTheHistoryCannotBeReadAndTheUndoGoesOn() {
     World world =
-        World.of(SampleRunbooks.of(A, gated(action("drain", "drain"))))
+        World.of(A, gated(action("drain", "drain")))
             .fails("tasuki.canceller", RunbookError.TEMPORAL_UNREACHABLE)
             .go()
             .cancelInTemporal()
@@ -313,7 +306,7 @@ final class UndoTest {
 
   @Test
   void aLostUndoIsRepeatedByItsOwnRule() {
-    World.of(SampleRunbooks.of(A, finish(FinishOutcome.FAILED)))
+    World.of(A, finish(FinishOutcome.FAILED))
         .loses("uncordon")
         .go()
         .pass(Duration.ofSeconds(20))

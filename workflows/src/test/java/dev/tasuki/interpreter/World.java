@@ -8,6 +8,7 @@ import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
@@ -33,6 +34,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,6 +90,10 @@ final class World extends Seen<World> {
     AlertOrigin alert =
         new AlertOrigin("main", "f1", "KubeNodeNotReady", "Node is not ready.", "", BEGIN);
     return new World(runbook, Mode.EXECUTE, new TreeMap<>(), Optional.of(alert));
+  }
+
+  static World of(Step... steps) {
+    return of(SampleRunbooks.of(steps));
   }
 
   static World of(PinnedRunbook runbook) {
@@ -209,16 +215,13 @@ final class World extends Seen<World> {
   }
 
   World ends(String activity) {
-    RunOrder.Call call = takeSilent(activity);
-    return after(new Event.Answered(call.id(), new ActionAnswer(new TreeMap<>(), true)));
+    return answers(activity, Map.of());
   }
 
   /** The silent call of an activity is answered after all. */
-  World answers(String activity, String field, Object value) {
-    SortedMap<String, Object> output = new TreeMap<>();
-    output.put(field, value);
+  World answers(String activity, Map<String, Object> output) {
     RunOrder.Call call = takeSilent(activity);
-    return after(new Event.Answered(call.id(), new ActionAnswer(output, true)));
+    return after(new Event.Answered(call.id(), new ActionAnswer(new TreeMap<>(output), true)));
   }
 
   private RunOrder.Call takeSilent(String activity) {
@@ -286,12 +289,7 @@ final class World extends Seen<World> {
   }
 
   private String refusal(Letter letter) {
-    try {
-      letter.check().accept(machine.now(), now);
-    } catch (RunbookException e) {
-      return e.error() + " " + e.getMessage();
-    }
-    throw new AssertionError("it was not refused");
+    return letter.refusal(machine.now(), now);
   }
 
   DecisionRecord decision(Person person, Verdict verdict) {

@@ -7,10 +7,10 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.workflow.InProcessTemporal;
 import dev.tasuki.workflow.Looks;
 import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflow.TestStubs;
 import dev.tasuki.workflow.TestWatch;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.sdk.v1.WorkflowMetadata;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
@@ -51,14 +51,7 @@ final class FairLockTest {
   }
 
   private WorkflowStub stub(String type, String id) {
-    return temporal
-        .getWorkflowClient()
-        .newUntypedWorkflowStub(
-            type,
-            WorkflowOptions.newBuilder()
-                .setWorkflowId(id)
-                .setTaskQueue(TaskQueues.DEFAULT)
-                .build());
+    return TestStubs.of(temporal, type, id, TaskQueues.DEFAULT);
   }
 
   private RunReference run(String id) {

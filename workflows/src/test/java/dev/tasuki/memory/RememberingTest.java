@@ -8,9 +8,9 @@ import dev.tasuki.attempt.NoticeRequest;
 import dev.tasuki.attempt.NoticeTold;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.workflow.InProcessTemporal;
+import dev.tasuki.workflow.TestStubs;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
@@ -70,14 +70,7 @@ final class RememberingTest {
 
   private WorkflowStub alert() {
     WorkflowStub stub =
-        temporal
-            .getWorkflowClient()
-            .newUntypedWorkflowStub(
-                MemoryWorkflow.TYPE,
-                WorkflowOptions.newBuilder()
-                    .setWorkflowId(MemoryWorkflow.idOf("x"))
-                    .setTaskQueue("tasuki")
-                    .build());
+        TestStubs.of(temporal, MemoryWorkflow.TYPE, MemoryWorkflow.idOf("x"), "tasuki");
     var _ =
         stub.signalWithStart(
             MemoryWorkflow.AGAIN,

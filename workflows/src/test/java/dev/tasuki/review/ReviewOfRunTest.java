@@ -13,9 +13,9 @@ import dev.tasuki.record.Signed;
 import dev.tasuki.run.ReviewView;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.workflow.InProcessTemporal;
+import dev.tasuki.workflow.TestStubs;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.UpdateOptions;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.converter.EncodedValues;
@@ -49,15 +49,7 @@ final class ReviewOfRunTest {
     ReviewOfRun.register(worker, KEYS.verifier(), Locale.ENGLISH);
     worker.registerActivitiesImplementations(new Pager());
     temporal.start();
-    review =
-        temporal
-            .getWorkflowClient()
-            .newUntypedWorkflowStub(
-                ReviewWorkflow.TYPE,
-                WorkflowOptions.newBuilder()
-                    .setWorkflowId(ReviewWorkflow.idOf(RUN))
-                    .setTaskQueue("tasuki")
-                    .build());
+    review = TestStubs.of(temporal, ReviewWorkflow.TYPE, ReviewWorkflow.idOf(RUN), "tasuki");
     BrokenGate gate =
         new BrokenGate(
             RUN,
@@ -88,14 +80,7 @@ final class ReviewOfRunTest {
             Optional.of(Duration.ofHours(1)),
             List.of("@bosses"));
     WorkflowStub other =
-        temporal
-            .getWorkflowClient()
-            .newUntypedWorkflowStub(
-                ReviewWorkflow.TYPE,
-                WorkflowOptions.newBuilder()
-                    .setWorkflowId(ReviewWorkflow.idOf("contained"))
-                    .setTaskQueue("tasuki")
-                    .build());
+        TestStubs.of(temporal, ReviewWorkflow.TYPE, ReviewWorkflow.idOf("contained"), "tasuki");
     other.signalWithStart(
         ReviewWorkflow.BROKEN, new Object[] {contained}, new Object[] {"contained"});
     temporal.sleep(Duration.ofHours(2));

@@ -14,8 +14,8 @@ import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.switchboard.Pause;
 import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.workflow.InProcessTemporal;
+import dev.tasuki.workflow.TestStubs;
 import io.temporal.client.UpdateOptions;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.testing.TestWorkflowEnvironment;
@@ -93,10 +93,7 @@ final class SwitchesOfNamespaceTest {
   }
 
   private WorkflowStub stub(String type, String id) {
-    return temporal
-        .getWorkflowClient()
-        .newUntypedWorkflowStub(
-            type, WorkflowOptions.newBuilder().setWorkflowId(id).setTaskQueue("tasuki").build());
+    return TestStubs.of(temporal, type, id, "tasuki");
   }
 
   private WorkflowStub run(int times) {

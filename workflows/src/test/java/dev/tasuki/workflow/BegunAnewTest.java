@@ -77,11 +77,13 @@ final class BegunAnewTest extends OnTestServer {
         Duration.ofSeconds(10),
         Duration.ofDays(7),
         Duration.ofSeconds(12),
+        Optional.empty(),
         new Inverse.NotNeeded("It stays so."),
         Fidelity.NONE,
         List.of("text"),
         List.of(),
-        new ValueType.Dyn());
+        new ValueType.Dyn(),
+        List.of());
   }
 
   @Test

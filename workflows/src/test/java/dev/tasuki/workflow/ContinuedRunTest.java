@@ -23,15 +23,12 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
-import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
-import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,32 +70,6 @@ final class ContinuedRunTest extends OnTestServer {
     return IntStream.range(0, NODES)
         .mapToObj(String::valueOf)
         .collect(Collectors.joining(",", "[", "]"));
-  }
-
-  private DecisionRecord approval(RunView view, String click) {
-    RunView.Question question = view.questions().getFirst();
-    return new DecisionRecord(
-        ID,
-        view.firstRunId(),
-        question.gate(),
-        question.revision(),
-        question.digest(),
-        HANAKO,
-        Verdict.APPROVE,
-        "",
-        click,
-        Instant.EPOCH);
-  }
-
-  private static Answer send(WorkflowStub run, Signed<DecisionRecord> decision, String updateId) {
-    return run.startUpdate(
-            UpdateOptions.newBuilder(Answer.class)
-                .setUpdateName(RunOperations.DECIDE)
-                .setUpdateId(updateId)
-                .setWaitForStage(WorkflowUpdateStage.COMPLETED)
-                .build(),
-            decision)
-        .getResult();
   }
 
   private Signed<DecisionRecord> approve(String gate, String click) {

@@ -5,6 +5,7 @@ import static dev.tasuki.interpreter.SampleRunbooks.gated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.interpreter.Copy;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -71,16 +72,10 @@ final class FoundRunsTest extends OnTestServer {
     StartRecord start = record(GATED, ID);
     String longest = "長".repeat(300);
     StartRecord wordy =
-        new StartRecord(
-            ID,
-            start.definitionDigest(),
-            start.parameters(),
-            new Target(longest, "cluster", longest, "", longest, ""),
-            start.requester(),
-            start.mode(),
-            "",
-            Optional.empty(),
-            start.at());
+        Copy.of(start)
+            .with("target", new Target(longest, "cluster", longest, "", longest, ""))
+            .with("reason", "")
+            .result();
     List<String> tags =
         RunTags.of(true, false, GATED.definition(), wordy, longest).in(RunState.HANDED_OVER);
 

@@ -5,17 +5,23 @@ import dev.tasuki.lock.FairLock;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
+import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
+import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.signature.Verifier;
+import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.SearchAttributes;
 import io.temporal.common.WorkflowExecutionHistory;
 import io.temporal.common.converter.DataConverter;
@@ -211,5 +217,32 @@ abstract class OnTestServer {
           WorkflowExecutionHistory.fromJson(history.toJson(false), id),
           register(other.newWorker("replay", PATIENT), new Verifier(new TreeMap<>())));
     }
+  }
+
+  static Answer send(WorkflowStub run, Signed<DecisionRecord> decision, String updateId) {
+    return run.startUpdate(
+            UpdateOptions.newBuilder(Answer.class)
+                .setUpdateName(RunOperations.DECIDE)
+                .setUpdateId(updateId)
+                .setWaitForStage(WorkflowUpdateStage.COMPLETED)
+                .build(),
+            decision)
+        .getResult();
+  }
+
+  /** Hanako's, of the first open question. */
+  static DecisionRecord approval(RunView view, String click) {
+    RunView.Question question = view.questions().getFirst();
+    return new DecisionRecord(
+        view.id(),
+        view.firstRunId(),
+        question.gate(),
+        question.revision(),
+        question.digest(),
+        HANAKO,
+        Verdict.APPROVE,
+        "",
+        click,
+        Instant.EPOCH);
   }
 }

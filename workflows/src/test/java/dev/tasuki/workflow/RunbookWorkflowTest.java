@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.definition.FinishOutcome;
+import dev.tasuki.interpreter.Copy;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -27,11 +28,9 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.SigningKeys;
-import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateException;
-import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.failure.CanceledFailure;
 import java.time.Duration;
@@ -76,17 +75,6 @@ final class RunbookWorkflowTest extends OnTestServer {
 
   private static Answer decide(WorkflowStub run, DecisionRecord decision, String updateId) {
     return send(run, KEYS.signer().sign(decision), updateId);
-  }
-
-  private static Answer send(WorkflowStub run, Signed<DecisionRecord> decision, String updateId) {
-    return run.startUpdate(
-            UpdateOptions.newBuilder(Answer.class)
-                .setUpdateName(RunOperations.DECIDE)
-                .setUpdateId(updateId)
-                .setWaitForStage(WorkflowUpdateStage.COMPLETED)
-                .build(),
-            decision)
-        .getResult();
   }
 
   private Answer approve(WorkflowStub run) {
@@ -358,17 +346,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     Signed<DecisionRecord> forged = SigningKeys.make("starter-1").signer().sign(good);
     assertThat(refusal(catchThrowable(() -> send(run, forged, "b")))).contains("TSK321: ");
     DecisionRecord replayed =
-        new DecisionRecord(
-            ID,
-            "an-earlier-run",
-            good.gate(),
-            good.revision(),
-            good.digest(),
-            HANAKO,
-            Verdict.APPROVE,
-            "",
-            "x",
-            Instant.EPOCH);
+        Copy.of(good).with("firstRunId", "an-earlier-run").with("clickId", "x").result();
     assertThat(refusal(catchThrowable(() -> decide(run, replayed, "c"))))
         .contains("TSK315: ", "an earlier run of the same id");
     assertThat(decide(run, good, "d").counted()).isTrue();

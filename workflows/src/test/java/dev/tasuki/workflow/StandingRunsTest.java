@@ -18,7 +18,6 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
-import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.switches.SwitchesWorkflow;
@@ -44,19 +43,7 @@ final class StandingRunsTest extends OnTestServer {
 
   private void approve(String id) {
     RunView view = await(stub(id), v -> !v.questions().isEmpty());
-    RunView.Question question = view.questions().getFirst();
-    DecisionRecord decision =
-        new DecisionRecord(
-            id,
-            view.firstRunId(),
-            question.gate(),
-            question.revision(),
-            question.digest(),
-            HANAKO,
-            Verdict.APPROVE,
-            "",
-            "click-" + id,
-            Instant.EPOCH);
+    DecisionRecord decision = approval(view, "click-" + id);
     assertThat(
             stub(id)
                 .update(RunOperations.DECIDE, Answer.class, KEYS.signer().sign(decision))

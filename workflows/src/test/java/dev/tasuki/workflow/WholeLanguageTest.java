@@ -24,6 +24,7 @@ import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
+import dev.tasuki.interpreter.Copy;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.interpreter.SampleSteps;
 import dev.tasuki.lock.LockState;
@@ -146,17 +147,12 @@ final class WholeLanguageTest extends OnTestServer {
             SampleRunbooks.of(pause("7d"), runs("sub", "child", Optional.empty(), true)), CHILD);
     StartRecord asked = record(runbook, id);
     StartRecord record =
-        new StartRecord(
-            id,
-            asked.definitionDigest(),
-            asked.parameters(),
-            asked.target(),
-            asked.requester(),
-            asked.mode(),
-            asked.reason(),
-            Optional.of(
-                new AlertOrigin("main", "f1", "KubeNodeNotReady", "it is ill", "", asked.at())),
-            asked.at());
+        Copy.of(asked)
+            .with(
+                "alert",
+                Optional.of(
+                    new AlertOrigin("main", "f1", "KubeNodeNotReady", "it is ill", "", asked.at())))
+            .result();
     WorkflowStub run =
         start(
             id,

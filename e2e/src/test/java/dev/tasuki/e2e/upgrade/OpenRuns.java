@@ -2,9 +2,8 @@ package dev.tasuki.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.StartRequest;
 import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.json.Json;
 import dev.tasuki.record.QuestionReference;
@@ -22,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /** Runs in every state in which an upgrade may find them, each on a node of its own. */
@@ -102,22 +100,9 @@ final class OpenRuns {
 
   private Open start(String runbook) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
-    StarterApi.Answer answer =
-        sandbox
-            .api()
-            .post(
-                "/api/v1/runs",
-                sandbox.person(DemoPerson.TARO),
-                Json.write(
-                    new StartRequest(
-                        runbook,
-                        Optional.of(sandbox.clusterName()),
-                        new TreeMap<>(Map.of("node", recovery.node())),
-                        Optional.of("execute"),
-                        Optional.of("it is ill"),
-                        Optional.empty())));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(202);
-    return new Open(recovery, Json.read(answer.body(), JsonNode.class).path("id").asText());
+    String run =
+        ManualStart.execute(sandbox, runbook, Map.of("node", recovery.node()), "it is ill");
+    return new Open(recovery, run);
   }
 
   private String child() {

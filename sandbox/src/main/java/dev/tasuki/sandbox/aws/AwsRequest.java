@@ -20,7 +20,6 @@ public record AwsRequest(String service, String action, SortedMap<String, String
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
-  /** Whether it asks for a change. */
   public boolean changing() {
     return READS.stream().noneMatch(action::startsWith);
   }

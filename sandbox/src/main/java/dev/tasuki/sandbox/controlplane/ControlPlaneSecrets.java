@@ -56,7 +56,6 @@ final class ControlPlaneSecrets {
     }
   }
 
-  /** Makes and writes them. */
   static ControlPlaneSecrets make(Path folder) throws IOException {
     ControlPlaneSecrets credentials = new ControlPlaneSecrets(folder);
     secret(

@@ -51,7 +51,6 @@ public interface KubernetesCluster extends AutoCloseable {
   /** All pods, by namespace and name. */
   List<? extends JsonNode> pods();
 
-  /** The node of this name. */
   Optional<? extends JsonNode> node(String name);
 
   /**

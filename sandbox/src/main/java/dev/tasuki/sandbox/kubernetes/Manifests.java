@@ -31,7 +31,6 @@ public final class Manifests {
     return node;
   }
 
-  /** Says of a node whether it is Ready. */
   public static void readiness(ObjectNode node, boolean ready) {
     node.withObject("/status")
         .putArray("conditions")

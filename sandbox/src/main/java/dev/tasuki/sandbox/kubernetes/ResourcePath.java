@@ -46,9 +46,4 @@ record ResourcePath(Resource resource, String namespace, String name, String sub
   String key() {
     return resource.namespaced() ? namespace + "/" + name : name;
   }
-
-  /** Such as {@code pods/eviction}, as in rules of RBAC. */
-  String fullResource() {
-    return subresource.isEmpty() ? resource.plural() : resource.plural() + "/" + subresource;
-  }
 }

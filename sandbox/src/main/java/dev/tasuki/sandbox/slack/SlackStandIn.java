@@ -144,7 +144,6 @@ public final class SlackStandIn implements AutoCloseable {
     return told(user, answer, true);
   }
 
-  /** Clicks a button of a message. */
   public Answer clickAs(String user, String messageTs, String actionId)
       throws InterruptedException {
     return clickAs(user, messageTs, actionId, Signing.GENUINE);

@@ -56,7 +56,6 @@ public final class Barrier implements AutoCloseable {
     passage.complete(Passage.DROP);
   }
 
-  /** Releases. */
   @Override
   public void close() {
     release();

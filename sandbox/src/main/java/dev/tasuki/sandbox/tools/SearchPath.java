@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Finds programs in folders, named as in {@code PATH}. */
-final class SearchPath {
+public final class SearchPath {
   private SearchPath() {}
 
   /** The first of that name. */
-  static Optional<Path> find(String folders, String program) {
+  public static Optional<Path> find(String folders, String program) {
     return Arrays.stream(folders.split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
         .map(entry -> Path.of(entry).resolve(program))

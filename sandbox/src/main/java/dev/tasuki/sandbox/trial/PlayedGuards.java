@@ -76,11 +76,13 @@ final class PlayedGuards {
         Duration.ofSeconds(30),
         Duration.ofMinutes(5),
         Duration.ZERO,
+        Optional.empty(),
         new Inverse.NotNeeded("It changes nothing."),
         Fidelity.NONE,
         List.of(),
         List.of(),
         new ValueType.Structure(
-            "trial.Guard", List.of(new ValueType.Field("holds", new ValueType.Bool()))));
+            "trial.Guard", List.of(new ValueType.Field("holds", new ValueType.Bool()))),
+        List.of());
   }
 }

@@ -88,17 +88,7 @@ class HostileObjectsIT {
     assertThat(Json.write(get("ConfigMap", "v1", "markup")))
         .contains(Json.write(MARKUP))
         .doesNotContain("\u001b");
-    Look look =
-        hands.look(
-            PatchObject.CONTRACT,
-            new PatchObject.Input(
-                "ConfigMap",
-                "",
-                SHOP.namespace(),
-                "markup",
-                Map.of("data", Map.of("page.html", "x")),
-                "",
-                ""));
+    Look look = lookAtPatch("markup", Map.of("page.html", "x"));
     assertThat(look.effects())
         .last()
         .asString()
@@ -145,17 +135,7 @@ class HostileObjectsIT {
         RunbookError.TARGET_INVALID,
         "the ConfigMap objects are larger than 16 MiB together; narrow the list",
         () -> list("ConfigMap", "v1", "app=l"));
-    Look look =
-        hands.look(
-            PatchObject.CONTRACT,
-            new PatchObject.Input(
-                "ConfigMap",
-                "",
-                SHOP.namespace(),
-                "large-1",
-                Map.of("data", Map.of("large", "x")),
-                "",
-                ""));
+    Look look = lookAtPatch("large-1", Map.of("large", "x"));
     assertThat(Json.write(look))
         .hasSizeLessThan(2 * 1024)
         .contains("(1047554 characters, #")
@@ -240,5 +220,12 @@ class HostileObjectsIT {
         RunbookError.TARGET_INVALID,
         "deeper or longer",
         () -> hands.look(PatchObject.CONTRACT, patch));
+  }
+
+  private static Look lookAtPatch(String name, Map<String, String> data) {
+    return hands.look(
+        PatchObject.CONTRACT,
+        new PatchObject.Input(
+            "ConfigMap", "", SHOP.namespace(), name, Map.of("data", data), "", ""));
   }
 }

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -220,27 +221,11 @@ class RolloutHandIT {
   }
 
   private long latestRevision() {
-    return shop
-        .client()
-        .apps()
-        .controllerRevisions()
-        .inNamespace(shop.namespace())
-        .list()
-        .getItems()
-        .stream()
-        .mapToLong(ControllerRevision::getRevision)
-        .max()
-        .orElse(0);
+    return history().stream().mapToLong(ControllerRevision::getRevision).max().orElse(0);
   }
 
   private int revisions() {
-    return shop.client()
-        .apps()
-        .controllerRevisions()
-        .inNamespace(shop.namespace())
-        .list()
-        .getItems()
-        .size();
+    return history().size();
   }
 
   @Test
@@ -277,5 +262,14 @@ class RolloutHandIT {
     RolloutStatus.Output rolling = status("Deployment", Duration.ZERO);
     assertThat(rolling.done() && rolling.revision() == 1).isFalse();
     awaitRevision(2);
+  }
+
+  private List<ControllerRevision> history() {
+    return shop.client()
+        .apps()
+        .controllerRevisions()
+        .inNamespace(shop.namespace())
+        .list()
+        .getItems();
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.sandbox.process.Await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -197,25 +198,19 @@ final class Shop
             .formatted(app, minAvailable));
   }
 
+  private Resource<PodDisruptionBudget> budgetOf(String app) {
+    return client().policy().v1().podDisruptionBudget().inNamespace(namespace()).withName(app);
+  }
+
   void changeBudget(String app, int minAvailable) {
-    edit(
-        client().policy().v1().podDisruptionBudget().inNamespace(namespace()).withName(app),
-        budget -> budget.getSpec().getMinAvailable().setValue(minAvailable));
+    edit(budgetOf(app), budget -> budget.getSpec().getMinAvailable().setValue(minAvailable));
   }
 
   /** Waits until the disruption controller has counted that many healthy pods. */
   void awaitBudget(String app, int healthy) {
     await(
         () -> {
-          var status =
-              client()
-                  .policy()
-                  .v1()
-                  .podDisruptionBudget()
-                  .inNamespace(namespace())
-                  .withName(app)
-                  .get()
-                  .getStatus();
+          var status = budgetOf(app).get().getStatus();
           return status != null && Objects.equals(status.getCurrentHealthy(), healthy);
         });
   }

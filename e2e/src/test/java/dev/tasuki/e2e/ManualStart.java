@@ -1,0 +1,35 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.StarterApi;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Taro starts a runbook on the sandbox's cluster, through the API. */
+public final class ManualStart {
+  private ManualStart() {}
+
+  /** Returns the run's id. */
+  public static String execute(
+      Sandbox sandbox, String runbook, Map<String, Object> parameters, String reason) {
+    StartRequest request =
+        new StartRequest(
+            runbook,
+            Optional.of(sandbox.clusterName()),
+            new TreeMap<>(parameters),
+            Optional.of("execute"),
+            Optional.of(reason),
+            Optional.empty());
+    StarterApi.Answer answer =
+        sandbox.api().post("/api/v1/runs", sandbox.person(DemoPerson.TARO), Json.write(request));
+    assertThat(answer.status()).as(answer.body()).isEqualTo(202);
+    return Json.read(answer.body(), JsonNode.class).path("id").asText();
+  }
+}
