@@ -260,7 +260,8 @@ final class ArchitectureTest {
   void noClassNameExistsTwice() {
     assertThat(
             HOUSE.stream()
-                .filter(JavaClass::isTopLevelClass)
+                // Nested classes have it in their names, and those that Micronaut generates.
+                .filter(type -> !type.getName().contains("$"))
                 .map(JavaClass::getSimpleName)
                 .filter(name -> !name.equals("package-info")))
         .doesNotHaveDuplicates();
