@@ -50,7 +50,7 @@ final class Succession {
 
   /** Whether it goes on now, once Temporal has suggested it. */
   boolean due(long events, long historyBytes, RunMemory memory, boolean awaitsChildren) {
-    if (historyBytes >= FULL_BYTES && memory.semantics >= 3) {
+    if (historyBytes >= FULL_BYTES && memory.heedsHistorySize()) {
       return true;
     }
     boolean full = events >= FULL;

@@ -124,6 +124,11 @@ public final class RunMemory {
   public record Pending(
       String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {}
 
+  /** Whether by the rules of this run a large history is full, however few its events. */
+  public boolean heedsHistorySize() {
+    return semantics >= 3;
+  }
+
   /** One entry of the stack. */
   @JsonFields
   public static final class Undoable {
