@@ -4,14 +4,17 @@ import dev.tasuki.cli.Tasuki;
 import dev.tasuki.installation.ClassArchive;
 import dev.tasuki.installation.Installation;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
 record Cli(Sandbox sandbox, String person) {
@@ -25,6 +28,16 @@ record Cli(Sandbox sandbox, String person) {
             "--credentials",
             sandbox.tokenFile(person).toString()));
     return run(all).text();
+  }
+
+  /** What {@code show} prints, once a worker has answered in time. */
+  String show(String run) {
+    AtomicReference<String> shown = new AtomicReference<>("");
+    var _ =
+        Await.until(
+            Duration.ofMinutes(2),
+            () -> !shown.updateAndGet(_ -> say("show", run)).contains("TSK503"));
+    return shown.get();
   }
 
   /** What a command printed, and how it ended. */

@@ -127,7 +127,7 @@ final class FreezesIT {
   private static void assertShown(Sandbox sandbox, String run, String freeze, String by) {
     Cli cli = new Cli(sandbox, "hanako");
     assertThat(cli.say("freezes")).contains(freeze, by, sandbox.clusterName(), DemoPerson.ON_CALL);
-    assertThat(cli.say("show", run)).contains(freeze, RunbookError.FROZEN.id());
+    assertThat(cli.show(run)).contains(freeze, RunbookError.FROZEN.id());
   }
 
   @Test

@@ -97,7 +97,7 @@ final class HostileRunIT {
       assertThat(formatted(care))
           .noneMatch(text -> text.contains("<!channel>") || text.contains("<script>"))
           .noneMatch(text -> text.contains(ESCAPE) || text.contains("\u202e"));
-      assertThat(new Cli(care.sandbox(), DemoPerson.HANAKO).say("show", run))
+      assertThat(new Cli(care.sandbox(), DemoPerson.HANAKO).show(run))
           .contains("<script>alert(1)</script>")
           .doesNotContain(ESCAPE, "\u202e");
       if (browses) {

@@ -43,7 +43,7 @@ final class LongRunIT {
       Cli cli = new Cli(sandbox, "hanako");
       // Temporal's index follows a moment later.
       assertThat(Await.until(PATIENCE, () -> listed(cli, run) == 1)).isTrue();
-      assertThat(cli.say("show", run)).contains("cordon", "drain", "replace");
+      assertThat(cli.show(run)).contains("cordon", "drain", "replace");
       assertExecutions(sandbox, run);
     }
   }

@@ -223,7 +223,7 @@ final class LostAnswersIT {
                 () ->
                     conditions(cluster.find(CERTIFICATES + "/shop").orElseThrow())
                         .contains("Issuing")))
-        .as("%s", care.sandbox().api().run(run, care.sandbox().person("hanako")).view())
+        .as(() -> care.watch().page(run).view().toString())
         .isTrue();
     issued(cluster, 8);
   }

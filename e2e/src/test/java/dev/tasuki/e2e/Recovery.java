@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.api.RunPage;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Verdict;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -157,7 +159,7 @@ public record Recovery(
         Await.until(
             PATIENCE,
             () -> {
-              Optional<RunView> view = view(run);
+              Optional<RunView> view = look(run).map(RunPage::view);
               view.ifPresent(v -> seen[0] = v);
               return view.filter(condition).isPresent();
             });
@@ -165,10 +167,19 @@ public record Recovery(
     return seen[0];
   }
 
+  /**
+   * Asked until there is an answer: a busy worker may replay a run for longer than a look waits.
+   */
+  RunPage page(String run) {
+    AtomicReference<Optional<RunPage>> seen = new AtomicReference<>(Optional.empty());
+    var _ = Await.until(PATIENCE, () -> seen.updateAndGet(_ -> look(run)).isPresent());
+    return seen.get().orElseThrow(() -> new AssertionError("nobody answers for " + run));
+  }
+
   /** Empty while starter, worker or Temporal is away. */
-  private Optional<RunView> view(String run) {
+  private Optional<RunPage> look(String run) {
     try {
-      return Optional.of(sandbox.api().run(run, sandbox.person("hanako")).view());
+      return Optional.of(sandbox.api().run(run, sandbox.person("hanako")));
     } catch (RunbookException e) {
       return Optional.empty();
     }

@@ -66,7 +66,7 @@ final class SecretsIT {
     }
     recovery.approve(run);
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
-    String page = Json.write(sandbox.api().run(run, sandbox.person(DemoPerson.HANAKO)));
+    String page = Json.write(recovery.page(run));
     return List.of(refusedAlert, refusedPerson, page);
   }
 
