@@ -15,10 +15,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Everything that a node may hold, a hundred of it: {@code kubectl drain} beside ours. */
+/**
+ * Everything that a node may hold, a hundred of it: {@code kubectl drain} beside ours. Every build
+ * has its samples: {@link KubectlComparisonIT}, and the hundred pods of {@code RealClusterIT}.
+ */
+@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
 @Timeout(300)
 class HundredPodsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(25);
