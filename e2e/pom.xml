@@ -12,8 +12,8 @@
   <description>Tests over everything, on a real Temporal server.</description>
 
   <properties>
-    <!-- These tests wait for timers more than for the processor. -->
-    <it.forks>5</it.forks>
+    <!-- These tests wait for timers more than for the processor. With five on two cores, workers answer too late. -->
+    <it.forks>4</it.forks>
   </properties>
 
   <dependencies>
