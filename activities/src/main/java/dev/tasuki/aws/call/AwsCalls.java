@@ -1,0 +1,26 @@
+package dev.tasuki.aws.call;
+
+import dev.tasuki.activity.Attempt;
+
+/**
+ * Calls AWS for all hands. Each method throws {@link AwsError} where AWS answers with an error.
+ * Whatever else it throws is for the {@code FailureMapper}.
+ */
+public interface AwsCalls {
+  /** Sends a request that changes nothing, as the identity that reads. Of a list it is one page. */
+  AwsAnswer read(Attempt attempt, AwsCall call);
+
+  /**
+   * Checks the limits, fences, and sends a change once, as the identity that changes. The hand does
+   * not fence. A client token that is not given is made of the step and the request.
+   */
+  AwsAnswer change(Attempt attempt, AwsCall call);
+
+  /**
+   * For a look: checks the limits of a change, and sends it with {@code DryRun} where the operation
+   * has that and the run does not only diagnose.
+   *
+   * @return whether AWS was asked
+   */
+  boolean rehearse(Attempt attempt, AwsCall call);
+}

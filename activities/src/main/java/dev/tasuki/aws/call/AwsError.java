@@ -1,0 +1,41 @@
+package dev.tasuki.aws.call;
+
+import java.util.List;
+
+/**
+ * AWS answered with an error. A hand catches it for a code that it expects, and else lets it go.
+ */
+public final class AwsError extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+  private final String code;
+  private final String requestId;
+
+  /** The message is AWS's own. Code and request id are empty where AWS gave none. */
+  public AwsError(int status, String code, String message, String requestId) {
+    super(message);
+    this.status = status;
+    this.code = code;
+    this.requestId = requestId;
+  }
+
+  /** The HTTP status. */
+  public int status() {
+    return status;
+  }
+
+  /** Such as {@code InvalidInstanceID.NotFound}. */
+  public String code() {
+    return code;
+  }
+
+  public String requestId() {
+    return requestId;
+  }
+
+  /** Whether it has one of these codes. */
+  public boolean is(String... codes) {
+    return List.of(codes).contains(code);
+  }
+}
