@@ -49,6 +49,7 @@ import dev.tasuki.kubernetes.workload.RolloutStatusHand;
 import dev.tasuki.kubernetes.workload.ScaleHand;
 import dev.tasuki.kubernetes.workload.SetResourcesHand;
 import dev.tasuki.mesh.CheckMeshHand;
+import dev.tasuki.outbound.Systems;
 import dev.tasuki.people.TaskHand;
 import dev.tasuki.slack.PostMessageHand;
 import java.time.InstantSource;
@@ -74,7 +75,8 @@ public final class ShippedHands {
       PodWorks works,
       Uploads uploads,
       AwsClients accounts,
-      Optional<PostMessageHand> slack) {
+      Optional<PostMessageHand> slack,
+      Systems systems) {
     InstantSource clock = InstantSource.system();
     ToolJob tool = new ToolJob(clusters, works);
     List<Hand<?, ?>> hands =
@@ -127,7 +129,7 @@ public final class ShippedHands {
 
   /** The hands where nothing but clusters is configured. */
   public static HandList on(KubernetesClients clusters, PodWorks works, Uploads uploads) {
-    return on(clusters, works, uploads, AwsClients.NONE, Optional.empty());
+    return on(clusters, works, uploads, AwsClients.NONE, Optional.empty(), Systems.NONE);
   }
 
   /** The hands with no system to work on, to see which there are. */

@@ -118,7 +118,8 @@ public final class ConfigurationReader {
                 : Optional.empty(),
             in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
             in.section("storms", StormsReader::storms),
-            in.section("pods", PodWorkReader::pods));
+            in.section("pods", PodWorkReader::pods),
+            SystemsReader.systems(in));
 
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
       in.refuse(

@@ -50,7 +50,8 @@ public record TasukiConfiguration(
     Optional<Path> bundle,
     SortedMap<String, Freeze> freezes,
     Storms storms,
-    PodWork pods) {
+    PodWork pods,
+    NamedSystems systems) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     clusters = sorted(clusters);

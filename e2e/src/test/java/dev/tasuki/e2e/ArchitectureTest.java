@@ -85,6 +85,7 @@ final class ArchitectureTest {
     "dev.tasuki.helm..",
     "dev.tasuki.kubernetes..",
     "dev.tasuki.mesh..",
+    "dev.tasuki.outbound..",
     "dev.tasuki.pager..",
     "dev.tasuki.people..",
     "dev.tasuki.slack..",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Keys;
+import dev.tasuki.configuration.NamedSystems;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
@@ -331,7 +332,8 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         new TreeMap<>(),
         storms,
-        PodWork.NONE);
+        PodWork.NONE,
+        NamedSystems.NONE);
   }
 
   static Keys keys() {

@@ -167,6 +167,8 @@ public enum RunbookError {
       "TSK425", REFUSED, "What nobody may change there, unless tasuki.yml says so; nothing done."),
   NOT_LISTED(
       "TSK427", REFUSED, "What is to run in the cluster is not in this worker's configuration."),
+  ADDRESS_REFUSED(
+      "TSK440", DENIED, "The address is a loopback, link-local or metadata one; nothing was sent."),
   PAUSED("TSK430", REFUSED, "A person has paused this; nothing more was changed."),
   FROZEN("TSK431", REFUSED, "A freeze forbids changes there now; nothing more was changed."),
   SWITCHES_UNKNOWN(

@@ -17,6 +17,8 @@ import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.container.PodWorks;
 import dev.tasuki.kubernetes.node.Uploads;
+import dev.tasuki.outbound.SystemFailure;
+import dev.tasuki.outbound.Systems;
 import dev.tasuki.pager.PageGroups;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStore;
@@ -68,6 +70,11 @@ final class HandsFactory {
   }
 
   @Singleton
+  Systems systems(TasukiConfiguration configuration, Secrets secrets) {
+    return new Systems(configuration.systems(), secrets::find);
+  }
+
+  @Singleton
   Credentials credentials(
       TasukiConfiguration configuration, Verifier verifier, WorkflowClient client) {
     GatePolicies policies = new GatePolicies(configuration);
@@ -104,6 +111,7 @@ final class HandsFactory {
       Credentials credentials,
       SwitchWatch switches,
       WorkerCounts counts,
+      Systems systems,
       MoreHands more) {
     Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -146,11 +154,12 @@ final class HandsFactory {
     }
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
     return new HandsActivity(
-        ShippedHands.on(clusters, works, uploads, accounts, posting).with(more.hands()),
+        ShippedHands.on(clusters, works, uploads, accounts, posting, systems).with(more.hands()),
         engine,
         credentials,
         switches,
-        List.of(new KubernetesFailures(), new AwsFailures(), new SlackFailures()),
+        List.of(
+            new KubernetesFailures(), new AwsFailures(), new SlackFailures(), SystemFailure.READER),
         store,
         configuration.worker().restoredAt());
   }

@@ -1,0 +1,85 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The systems of {@code tasuki.yml}, and which of them a step means.
+ *
+ * @param allowLoopback whether a worker may connect to its own machine
+ */
+public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowLoopback) {
+  public static final NamedSystems NONE = new NamedSystems(new TreeMap<>(), false);
+
+  public NamedSystems {
+    byName = TasukiConfiguration.sorted(byName);
+  }
+
+  public List<NamedSystem> of(SystemKind... kinds) {
+    return byName.values().stream()
+        .filter(system -> List.of(kinds).contains(system.kind()))
+        .toList();
+  }
+
+  /** Those that list the target, or its account, or no target at all. */
+  public List<NamedSystem> serving(Target target, SystemKind... kinds) {
+    return of(kinds).stream().filter(system -> nearness(system, target) > 0).toList();
+  }
+
+  /**
+   * The system of these kinds that a step means.
+   *
+   * @param name as the step gives it; empty for the one that is nearest to the target
+   * @throws RunbookException with {@code TARGET_UNCONFIGURED} unless there is exactly one
+   */
+  public NamedSystem choose(String name, Target target, SystemKind... kinds) {
+    String wanted = name.isEmpty() ? words(kinds) : name + ", " + words(kinds);
+    return nearest(system -> name.isEmpty() || system.name().equals(name), wanted, target, kinds);
+  }
+
+  /** Likewise, the one that has a key such as {@code projects.ops}. */
+  public NamedSystem having(String key, Target target, SystemKind... kinds) {
+    return nearest(system -> system.has(key), words(kinds) + ", " + key, target, kinds);
+  }
+
+  private NamedSystem nearest(
+      Predicate<NamedSystem> fits, String wanted, Target target, SystemKind... kinds) {
+    List<NamedSystem> fitting = serving(target, kinds).stream().filter(fits).toList();
+    int best = fitting.stream().mapToInt(system -> nearness(system, target)).max().orElse(0);
+    List<NamedSystem> found =
+        fitting.stream().filter(system -> nearness(system, target) == best).toList();
+    if (found.size() == 1) {
+      return found.getFirst();
+    }
+    throw new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        found.isEmpty()
+            ? "tasuki.yml has no system (%s) for the target \"%s\"; add one under systems"
+                .formatted(wanted, target.name())
+            : "several systems (%s) serve the target \"%s\"; name one in the step, or give each its targets in tasuki.yml"
+                .formatted(
+                    found.stream().map(NamedSystem::name).collect(Collectors.joining(", ")),
+                    target.name()));
+  }
+
+  private static int nearness(NamedSystem system, Target target) {
+    if (system.targets().contains(target.name())) {
+      return 3;
+    }
+    if (system.targets().contains(target.account())) {
+      return 2;
+    }
+    return system.targets().isEmpty() ? 1 : 0;
+  }
+
+  private static String words(SystemKind... kinds) {
+    return Stream.of(kinds).map(SystemKind::word).collect(Collectors.joining("|"));
+  }
+}

@@ -1,0 +1,169 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.problem.Place;
+import dev.tasuki.yaml.YamlNode.Scalar;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads {@code systems} and {@code outbound}. One reader collects the keys of one system. */
+final class SystemsReader {
+  private static final List<String> KINDS =
+      Stream.of(SystemKind.values()).map(SystemKind::word).toList();
+  private static final ValueForm<String> WORD = like("[!-9;-~]{1,200}", "team-a");
+  private static final ValueForm<String> ENTRY = like("[a-z0-9][-a-z0-9]{0,62}", "ops");
+  private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
+
+  private final Binder in;
+  private final SortedMap<String, String> settings = new TreeMap<>();
+  private final SortedMap<String, SecretReference> secrets = new TreeMap<>();
+
+  private SystemsReader(Binder in) {
+    this.in = in;
+  }
+
+  static NamedSystems systems(Binder root) {
+    ValueForm<String> yesOrNo = like("true|false", "true");
+    return new NamedSystems(
+        root.named("systems", "a system", "the system ", SystemsReader::system),
+        root.section("outbound", outbound -> outbound.value("allow-loopback", yesOrNo))
+            .map(Boolean::valueOf)
+            .orElse(false));
+  }
+
+  private static NamedSystem system(String name, Binder in) {
+    Optional<SystemKind> kind =
+        in.required("kind", ValueForm.oneOf(KINDS, "kind of system", "kinds"))
+            .map(word -> SystemKind.valueOf(word.toUpperCase(Locale.ROOT).replace("-", "_")));
+    SystemsReader keys =
+        kind.map(new SystemsReader(in)::keysOf).orElseGet(() -> new SystemsReader(in));
+    return new NamedSystem(
+        name,
+        kind.orElse(SystemKind.PROMETHEUS),
+        in.values("targets", Kind.TARGET),
+        keys.settings,
+        keys.secrets);
+  }
+
+  private SystemsReader keysOf(SystemKind kind) {
+    return switch (kind) {
+      case ALERTMANAGER, PROMETHEUS ->
+          http()
+              .login()
+              .require("url")
+              .setting("tenant", WORD)
+              .setting("tenant-header", like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
+              .aws();
+      case DATADOG ->
+          http("https://api.datadoghq.com")
+              .secret("api-key")
+              .secret("application-key")
+              .require("api-key", "application-key");
+      case PAGERDUTY ->
+          http("https://api.pagerduty.com")
+              .setting("events-url", SystemsReader::address, "https://events.pagerduty.com")
+              .secret("api-key")
+              .mapping("services", ValueForms.secret("services"), secrets);
+      case JIRA_CLOUD, JIRA_DATA_CENTER ->
+          http()
+              .login()
+              .require("url", "token", "projects")
+              .mapping("projects", like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
+              .mapping("priorities", like(".{1,60}", "Highest"), settings);
+      case GITHUB ->
+          http("https://api.github.com")
+              .secret("token")
+              .require("token")
+              .mapping("projects", REPOSITORY, settings);
+      case GITLAB ->
+          http("https://gitlab.com")
+              .secret("token")
+              .require("token")
+              .mapping("projects", like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop"), settings);
+      case CODEPIPELINE ->
+          aws()
+              .require("account", "projects")
+              .mapping("projects", like("[-\\w.@]{1,100}", "shop-release"), settings);
+    };
+  }
+
+  private SystemsReader http(String usualUrl) {
+    settings.put("url", usualUrl);
+    return http();
+  }
+
+  private SystemsReader http() {
+    return setting("url", SystemsReader::address)
+        .setting("proxy", SystemsReader::address)
+        .setting(
+            "certificate-authority", (value, _) -> ValueForms.path(value, in).map(Path::toString));
+  }
+
+  /** A token alone is a bearer's; with a user it is the password. */
+  private SystemsReader login() {
+    setting("user", WORD).secret("token");
+    return in.has("user") ? require("token") : this;
+  }
+
+  private SystemsReader aws() {
+    return setting("account", Kind.ACCOUNT).setting("region", ValueForms.REGION);
+  }
+
+  private SystemsReader require(String... keys) {
+    Stream.of(keys).forEach(in.yaml()::require);
+    return this;
+  }
+
+  private SystemsReader setting(String key, ValueForm<String> form) {
+    in.value(key, form).ifPresent(value -> settings.put(key, value));
+    return this;
+  }
+
+  private SystemsReader setting(String key, ValueForm<String> form, String usual) {
+    settings.put(key, usual);
+    return setting(key, form);
+  }
+
+  private SystemsReader secret(String key) {
+    in.value(key, ValueForms.secret(key)).ifPresent(value -> secrets.put(key, value));
+    return this;
+  }
+
+  private <T> SystemsReader mapping(String key, ValueForm<T> form, Map<String, T> into) {
+    in.<T>entries(
+            key,
+            entry -> {
+              if (entry.value() instanceof Scalar value) {
+                return ENTRY.read(entry.key(), in).flatMap(_ -> form.read(value, in));
+              }
+              in.wrongKind("\"" + entry.name() + "\"", entry.value(), "text");
+              return Optional.empty();
+            })
+        .forEach((name, value) -> into.put(key + "." + name, value));
+    return this;
+  }
+
+  /** One with a password or a query may hold a secret, so it is not shown. */
+  private static Optional<String> address(Scalar value, Binder in) {
+    if (value.text().matches("(?s).*[@?#].*")) {
+      in.refuse(
+          Place.ofFile(value.place().file()),
+          "the address in line %d has a user, a query or a fragment (it is not shown)"
+              .formatted(value.place().line()),
+          "write only scheme, host, port and path");
+      return Optional.empty();
+    }
+    return ValueForms.baseUrl(value, in);
+  }
+
+  private static ValueForm<String> like(String pattern, String example) {
+    return ValueForm.matching(
+        pattern, "value for this key", "write a value such as \"%s\"".formatted(example));
+  }
+}
