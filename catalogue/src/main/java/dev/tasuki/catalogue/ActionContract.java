@@ -133,9 +133,8 @@ public record ActionContract<I extends Record, O>(
       return one.withWords(List.of(decided));
     }
     if (one.name().equals(Variant.PARAMS) && variant.params().isPresent()) {
-      List<Part> parts = variant.params().get();
       String path = name + "." + String.join(".", variant.when().values()) + "." + one.name();
-      return one.holding(path, parts, risk.changes());
+      return one.holding(path, variant.params().get(), risk.changes());
     }
     return one;
   }

@@ -36,6 +36,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
    * @param beside constant inputs that were already decided, such as {@code service=eks}; empty for
    *     none
    * @param otherwise what to do where the value is right all the same; empty for nothing
+   * @param refusal why the catalogue leaves the value out on purpose
    */
   record Unknown(
       String action,
@@ -43,13 +44,17 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
       String value,
       List<String> known,
       String beside,
-      Optional<String> otherwise)
+      Optional<String> otherwise,
+      Optional<String> refusal)
       implements Choice {
     public Unknown {
       known = List.copyOf(known);
     }
 
     public String message() {
+      if (refusal.isPresent()) {
+        return "the action \"%s\" refuses \"%s\": %s".formatted(action, value, refusal.get());
+      }
       return "the action \"%s\"%s knows no %s \"%s\""
           .formatted(action, beside.isEmpty() ? "" : " with " + beside, input, shortened(value));
     }
@@ -59,7 +64,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
       Optional<String> near =
           NearestName.of(value, known).map(name -> "did you mean \"" + name + "\"?");
       Optional<String> all =
-          known.size() > 40
+          known.isEmpty() || known.size() > 40
               ? Optional.empty()
               : Optional.of("write one of: " + String.join(", ", known));
       Optional<String> first = near.or(() -> all);

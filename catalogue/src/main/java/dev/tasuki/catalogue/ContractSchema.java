@@ -73,11 +73,10 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     }
 
     /** With these fields and no others; it has no preset if one of them is required. */
-    Input holding(String path, List<Part> parts, boolean namesTarget) {
-      List<Input> inside = parts.stream().map(part -> part.input(path)).toList();
+    Input holding(String path, List<Input> inside, boolean namesTarget) {
       Optional<String> leftOut =
-          parts.stream().allMatch(Part::optional) ? preset : Optional.empty();
-      return narrowed(Part.structure(path, parts), leftOut, namesTarget, words, inside);
+          inside.stream().allMatch(Input::optional) ? preset : Optional.empty();
+      return narrowed(recordOfInputs(path, inside), leftOut, namesTarget, words, inside);
     }
 
     private Input narrowed(
@@ -173,6 +172,18 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
   /** What an input record says by itself, whatever variants the catalogue knows. */
   public static List<Input> inputsOf(Class<? extends Record> input) {
     return SchemaReader.inputs(input);
+  }
+
+  /** The type of a record that has these fields. */
+  public static ValueType.Structure recordOfInputs(String name, List<Input> fields) {
+    return new ValueType.Structure(
+        name,
+        fields.stream()
+            .map(
+                one ->
+                    new ValueType.Field(
+                        one.name(), one.optional() ? new ValueType.Maybe(one.type()) : one.type()))
+            .toList());
   }
 
   public Optional<Input> input(String name) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * What a contract says differently where its constant inputs have these values. It is immutable: a
@@ -18,14 +17,14 @@ public final class Variant {
 
   private final SortedMap<String, String> when;
   private final Consumer<ContractBuilder<?, ?>> differences;
-  private final Optional<Supplier<List<Part>>> params;
-  private final Optional<Supplier<VariantAnswer>> answer;
+  private final Optional<List<ContractSchema.Input>> params;
+  private final Optional<VariantAnswer> answer;
 
   private Variant(
       SortedMap<String, String> when,
       Consumer<ContractBuilder<?, ?>> differences,
-      Optional<Supplier<List<Part>>> params,
-      Optional<Supplier<VariantAnswer>> answer) {
+      Optional<List<ContractSchema.Input>> params,
+      Optional<VariantAnswer> answer) {
     this.when = when;
     this.differences = differences;
     this.params = params;
@@ -88,11 +87,11 @@ public final class Variant {
   }
 
   public Variant answers(VariantAnswer other) {
-    return new Variant(when, differences, params, Optional.of(() -> other));
+    return new Variant(when, differences, params, Optional.of(other));
   }
 
-  /** The fields of the input {@code params} and the answer, asked for once a call needs them. */
-  public Variant typed(Supplier<List<Part>> takes, Supplier<VariantAnswer> answers) {
+  /** The fields of the input {@code params} and the answer. */
+  public Variant typed(List<ContractSchema.Input> takes, VariantAnswer answers) {
     return new Variant(when, differences, Optional.of(takes), Optional.of(answers));
   }
 
@@ -101,11 +100,11 @@ public final class Variant {
   }
 
   public Optional<VariantAnswer> answer() {
-    return answer.map(Supplier::get);
+    return answer;
   }
 
-  Optional<List<Part>> params() {
-    return params.map(Supplier::get);
+  Optional<List<ContractSchema.Input>> params() {
+    return params;
   }
 
   <I extends Record, O> ActionContract<I, O> appliedTo(ActionContract<I, O> contract) {

@@ -17,9 +17,9 @@ public sealed interface VariantAnswer {
   record ListOf(String name, String description, VariantAnswer each) implements VariantAnswer {}
 
   /** Fields that no record of ours has. */
-  record OfParts(String name, List<Part> parts) implements VariantAnswer {
-    public OfParts {
-      parts = List.copyOf(parts);
+  record OfFields(String name, List<Output> fields) implements VariantAnswer {
+    public OfFields {
+      fields = List.copyOf(fields);
     }
   }
 
@@ -30,7 +30,7 @@ public sealed interface VariantAnswer {
     return switch (this) {
       case OfRecord of -> SchemaReader.type(of.record());
       case ListOf list -> SchemaReader.structure(list.name(), list.outputs());
-      case OfParts of -> Part.structure(of.name(), of.parts());
+      case OfFields of -> SchemaReader.structure(of.name(), of.fields());
       case Anything any -> new ValueType.Dyn();
     };
   }
@@ -49,7 +49,7 @@ public sealed interface VariantAnswer {
                   List.of(),
                   Optional.empty(),
                   list.each().outputs()));
-      case OfParts of -> of.parts().stream().map(part -> part.output(of.name())).toList();
+      case OfFields of -> of.fields();
       case Anything any -> List.of();
     };
   }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * How constant inputs decide what a contract says.
@@ -16,7 +15,7 @@ import java.util.function.Supplier;
  * @param source of {@link #all}; not asked before a runbook names the action
  * @param open what holds where one more input is given; empty if every combination is listed
  */
-public record Variants(List<String> by, Supplier<List<Variant>> source, Optional<Open> open) {
+public record Variants(List<String> by, VariantSource source, Optional<Open> open) {
   private static final Variants NONE = new Variants(List.of(), List::of, Optional.empty());
 
   public Variants {
@@ -45,13 +44,13 @@ public record Variants(List<String> by, Supplier<List<Variant>> source, Optional
     return of(List.of(by), () -> fixed);
   }
 
-  public static Variants of(List<String> by, Supplier<List<Variant>> source) {
+  public static Variants of(List<String> by, VariantSource source) {
     return new Variants(by, source, Optional.empty());
   }
 
-  /** One for each combination of values that is known. */
+  /** See {@link VariantSource#listed}. */
   public List<Variant> all() {
-    List<Variant> all = source.get();
+    List<Variant> all = source.listed();
     Set<String> inputs = Set.copyOf(by);
     for (Variant variant : all) {
       if (!variant.when().keySet().equals(inputs)) {
@@ -72,12 +71,7 @@ public record Variants(List<String> by, Supplier<List<Variant>> source, Optional
 
   /** The values that an input may have beside these. */
   List<String> values(String input, SortedMap<String, String> beside) {
-    return all().stream()
-        .map(Variant::when)
-        .filter(when -> when.entrySet().containsAll(beside.entrySet()))
-        .map(when -> when.getOrDefault(input, ""))
-        .distinct()
-        .toList();
+    return source.values(input, beside);
   }
 
   Choice choose(ActionContract<?, ?> contract, SortedMap<String, ?> with) {
@@ -94,12 +88,23 @@ public record Variants(List<String> by, Supplier<List<Variant>> source, Optional
       }
       if (!known.contains(value.get())) {
         return new Choice.Unknown(
-            action, input, value.get(), known, beside(chosen), open.map(Open::otherwise));
+            action,
+            input,
+            value.get(),
+            known,
+            beside(chosen),
+            open.map(Open::otherwise),
+            Optional.empty());
       }
       chosen.put(input, value.get());
     }
-    return contract.facts(
-        all().stream().filter(variant -> variant.when().equals(chosen)).findFirst().orElseThrow());
+    Optional<String> refusal = source.refusal(chosen);
+    if (refusal.isPresent()) {
+      String value = String.valueOf(chosen.remove(by.getLast()));
+      return new Choice.Unknown(
+          action, by.getLast(), value, List.of(), beside(chosen), Optional.empty(), refusal);
+    }
+    return contract.facts(source.variant(chosen));
   }
 
   private Choice open(ActionContract<?, ?> contract, SortedMap<String, ?> with, Open other) {

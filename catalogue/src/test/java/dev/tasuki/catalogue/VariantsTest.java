@@ -130,7 +130,7 @@ class VariantsTest {
     assertThat(params.field("force").orElseThrow().required()).isFalse();
     assertThat(update.schema().outputs())
         .extracting(ContractSchema.Output::name)
-        .containsExactly("update");
+        .containsExactly("update", "requestIds");
   }
 
   @Test

@@ -26,8 +26,15 @@ final class InputValue {
   private final Spot node;
   private final String action;
   private final ContractSchema.Input input;
+  private final boolean isField;
 
   InputValue(Subject subject, Spot node, String action, ContractSchema.Input input) {
+    this(subject, node, action, input, false);
+  }
+
+  private InputValue(
+      Subject subject, Spot node, String action, ContractSchema.Input input, boolean isField) {
+    this.isField = isField;
     this.subject = subject;
     this.node = node;
     this.action = action;
@@ -100,7 +107,7 @@ final class InputValue {
     for (YamlNode.Entry entry : map.entries()) {
       Optional<ContractSchema.Input> field = input.field(entry.name());
       if (field.isPresent()) {
-        new InputValue(subject, node, action, field.get()).check(entry.value());
+        new InputValue(subject, node, action, field.get(), true).check(entry.value());
       } else {
         subject.unknown(
             RunbookError.INPUT_INVALID,
@@ -138,7 +145,8 @@ final class InputValue {
       literal(scalar, template.literal().get(), type);
       return;
     }
-    if (input.takesNoTemplate()) {
+    // The words of a field decide nothing about the action, and are checked again when it runs.
+    if (isField ? input.constant() : input.takesNoTemplate()) {
       noTemplate(scalar.place());
       return;
     }
@@ -203,6 +211,12 @@ final class InputValue {
 
   private void literal(Scalar scalar, String text, ValueType type) {
     switch (type) {
+      case ValueType.Secret _ when !text.startsWith("secret:") ->
+          subject.error(
+              RunbookError.SECRET_EXPOSED,
+              scalar.place(),
+              "the input \"%s\" takes a reference to a secret, \"secret:provider/name\""
+                  .formatted(input.name()));
       case ValueType.Text _, ValueType.Secret _ -> limits(scalar, type, text);
       case ValueType.Int _ when scalar.value() instanceof Long n -> limits(scalar, type, n);
       case ValueType.Real _ when scalar.value() instanceof Number n -> limits(scalar, type, n);

@@ -44,7 +44,15 @@ public final class Sentences {
     static final KnownSentences KNOWN =
         KnownSentences.of(
             Sentences.class,
-            List.of("sentences", "runs", "hands", "requests", "systems", "trials", "catalogue"),
+            List.of(
+                "sentences",
+                "runs",
+                "hands",
+                "requests",
+                "systems",
+                "trials",
+                "catalogue",
+                "operations"),
             List.of("phrases"),
             KnownSentences.Semicolons.MAY_BE_DATA);
 

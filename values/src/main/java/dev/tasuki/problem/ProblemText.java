@@ -27,7 +27,7 @@ public final class ProblemText {
         KnownSentences.of(
             ProblemText.class,
             List.of("files", "steps", "rules", "settings"),
-            List.of("parts", "/dev/tasuki/message/catalogue"),
+            List.of("parts", "/dev/tasuki/message/catalogue", "/dev/tasuki/message/operations"),
             KnownSentences.Semicolons.END_SENTENCES);
 
     private Japanese() {}

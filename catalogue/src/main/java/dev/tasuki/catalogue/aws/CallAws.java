@@ -8,10 +8,8 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -38,7 +36,7 @@ public final class CallAws {
           .iam("the operation")
           .approvalRestsOn(ACCOUNT)
           .manual("aws ${input.service} ${input.operation} --cli-input-json PARAMS")
-          .variants(Variants.of(List.of("service", "operation"), Operations::all))
+          .variants(Operations.variants())
           .build();
 
   private CallAws() {}

@@ -6,15 +6,6 @@ import java.util.Locale;
 public final class AwsNames {
   private AwsNames() {}
 
-  /** What a service is called in IAM policies. */
-  static String inPolicies(String service) {
-    return switch (service) {
-      case "docdb", "neptune" -> "rds";
-      case "sso-admin" -> "sso";
-      default -> service;
-    };
-  }
-
   /** {@code DescribeDBClusters} → {@code describe-db-clusters}; the same for parameters. */
   public static String option(Object name) {
     return name.toString()

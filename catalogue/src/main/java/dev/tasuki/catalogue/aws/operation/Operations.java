@@ -1,94 +1,116 @@
 package dev.tasuki.catalogue.aws.operation;
 
-import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variant;
-import dev.tasuki.catalogue.VariantAnswer;
-import dev.tasuki.yaml.MappingReader;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.catalogue.VariantSource;
+import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The operations that {@code aws.call} knows: the rows of {@code reviewed.yaml}. */
-public final class Operations {
+/** The operations of all services as variants of {@code aws.call}, each made when it is named. */
+public final class Operations implements VariantSource {
   /**
    * How long AWS surely remembers a client token. Most services do not say; EC2, which does, says a
    * day.
    */
   public static final Duration TOKEN = Duration.ofMinutes(30);
 
+  private static final String SERVICE = "service";
+  private static final String OPERATION = "operation";
+
+  private final Map<String, Variant> made = new ConcurrentHashMap<>();
+
   private Operations() {}
 
-  /** A class of its own, so that the file is read when it is first needed. */
-  private static final class ReviewedTable {
-    static final List<Variant> ROWS = read(OperationFiles.shipped("reviewed.yaml"));
+  public static Variants variants() {
+    return new Variants(List.of(SERVICE, OPERATION), new Operations(), Optional.empty());
   }
 
-  public static List<Variant> all() {
-    return ReviewedTable.ROWS;
+  /** Only those that the reviewed table names and does not refuse. It reads every service. */
+  @Override
+  public List<Variant> listed() {
+    return AwsServices.names().stream()
+        .map(AwsServices::of)
+        .flatMap(
+            service ->
+                service.reviewedNames().stream()
+                    .filter(name -> service.row(name).refused().isEmpty())
+                    .map(name -> variant(service, name)))
+        .toList();
   }
 
-  static List<Variant> read(SourceText table) {
-    return OperationFiles.rows(table, Operations::row);
-  }
-
-  private static Variant row(String key, MappingReader row) {
-    String[] name = key.split(" ", 2);
-    Variant plain = call(name[0], name[1]);
-    Variant call = row.text("summary").map(plain::summary).orElse(plain);
-    row.require("risk");
-    Risk risk = row.word("risk", OperationFiles.words(Risk.values())).orElse(Risk.IRREVERSIBLE);
-    if (!risk.changes()) {
-      return call.onlyReads();
+  @Override
+  public List<String> values(String input, SortedMap<String, String> beside) {
+    if (input.equals(SERVICE)) {
+      return AwsServices.names();
     }
-    row.require("repeat");
-    Repeat repeat = row.word("repeat", OperationFiles.words(Repeat.values())).orElse(Repeat.ASK);
-    Timing timing = Timing.ofChange(TargetKind.ACCOUNT);
-    List<String> facts = new ArrayList<>(List.of("account"));
-    facts.addAll(OperationFiles.texts(row, "facts"));
-    return call.risk(risk)
-        .repeat(repeat)
-        .timing(repeat == Repeat.TOKEN ? timing.remembering(TOKEN) : timing)
-        .inverse(inverse(name[0], row))
-        .approvalRestsOn(facts.toArray(String[]::new));
+    return beside.containsKey(SERVICE) ? service(beside).operationNames() : List.of();
   }
 
-  private static Variant call(String service, String operation) {
-    String type = "aws." + service + "." + operation;
-    return Variant.when("service", service)
-        .and("operation", operation)
-        .typed(
-            () -> OperationFields.of(service, operation).takes().get(),
-            () ->
-                new VariantAnswer.OfParts(
-                    type, OperationFields.of(service, operation).answers().get()))
-        .permissions(new Permission.Iam(AwsNames.inPolicies(service) + ":" + operation))
+  @Override
+  public Optional<String> refusal(SortedMap<String, String> chosen) {
+    return service(chosen).row(chosen.getOrDefault(OPERATION, "")).refused();
+  }
+
+  @Override
+  public Variant variant(SortedMap<String, String> chosen) {
+    return variant(service(chosen), chosen.getOrDefault(OPERATION, ""));
+  }
+
+  private Variant variant(AwsService service, String name) {
+    return made.computeIfAbsent(
+        service.name() + " " + name,
+        _ -> judged(call(service, service.operation(name)), service.row(name)));
+  }
+
+  private static AwsService service(SortedMap<String, String> chosen) {
+    return AwsServices.of(chosen.getOrDefault(SERVICE, ""));
+  }
+
+  private static Variant call(AwsService service, AwsOperation operation) {
+    return Variant.when(SERVICE, service.name())
+        .and(OPERATION, operation.name())
+        .typed(OperationTypes.params(service, operation), OperationTypes.answer(service, operation))
+        .permissions(permissions(service, operation.name()))
         .manual(
             "aws %s %s --cli-input-json PARAMS --region ${input.region}"
-                .formatted(service, AwsNames.option(operation)));
+                .formatted(service.metadata().command(), operation.command()));
   }
 
-  private static Inverse inverse(String service, MappingReader row) {
-    return row.mapping("undo")
-        .map(undo -> undo(service, undo))
-        .or(() -> row.text("no-undo").map(Inverse.NotNeeded::new))
-        .orElse(new Inverse.Unknown());
+  /** Of the operation, then of the reads for its facts and its probe. */
+  private static Permission[] permissions(AwsService service, String operation) {
+    List<String> called = new ArrayList<>(List.of(operation));
+    service.row(operation).facts().ifPresent(facts -> called.add(facts.read().operation()));
+    service.row(operation).probe().ifPresent(probe -> called.add(probe.read().operation()));
+    return called.stream()
+        .flatMap(name -> service.operation(name).iam().stream())
+        .map(action -> new Permission.Iam(action.action()))
+        .distinct()
+        .toArray(Permission[]::new);
   }
 
-  private static Inverse undo(String service, MappingReader undo) {
-    List<String> inputs = new ArrayList<>(List.of("region"));
-    undo.texts("with").forEach(param -> inputs.add("params." + param.text()));
-    Inverse.ByAction inverse =
-        Inverse.ByAction.of("aws.call", inputs.toArray(String[]::new))
-            .setting("service", service)
-            .setting("operation", undo.requireText("by").orElse(""));
-    boolean asked = undo.bool("asked").orElse(false);
-    undo.done();
-    return asked ? inverse.askedFor() : inverse;
+  private static Variant judged(Variant call, ReviewedRow row) {
+    if (!row.risk().changes()) {
+      return call.onlyReads();
+    }
+    Timing timing = Timing.ofChange(TargetKind.ACCOUNT);
+    List<String> facts = new ArrayList<>(List.of("account"));
+    row.facts().ifPresent(read -> facts.addAll(read.values().keySet()));
+    return row.summary()
+        .map(call::summary)
+        .orElse(call)
+        .risk(row.risk())
+        .repeat(row.repeat())
+        .timing(row.repeat() == Repeat.TOKEN ? timing.remembering(TOKEN) : timing)
+        .inverse(row.inverse())
+        .approvalRestsOn(facts.toArray(String[]::new));
   }
 }

@@ -1,0 +1,2 @@
+reads: [CheckAccessNotGranted, CheckNoNewAccess, CheckNoPublicAccess, ValidatePolicy]
+not-secret: [policyDocument, existingPolicyDocument, newPolicyDocument]

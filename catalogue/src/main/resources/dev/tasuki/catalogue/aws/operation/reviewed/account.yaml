@@ -1,0 +1,2 @@
+not-secret: ["*"]
+secret: [otp]

@@ -1,0 +1,2 @@
+changes:
+  RevokeCertificate: { risk: irreversible, repeat: safe, done: [RequestAlreadyProcessedException] }

@@ -1,0 +1,11 @@
+reads: [ExportApi]
+secret: [Stage.stageVariables, "*Response.stageVariables"]
+looks:
+  stage: { by: GetStage, with: { apiId: "${params.apiId}", stageName: "${params.stageName}" } }
+changes:
+  UpdateStage:
+    risk: disruptive
+    repeat: safe
+    look: stage
+    facts: { deployment: result.deploymentId }
+  CreateDeployment: { risk: disruptive, repeat: ask }

@@ -1,0 +1,2 @@
+changes:
+  RegisterScalableTarget: { risk: disruptive, repeat: safe }

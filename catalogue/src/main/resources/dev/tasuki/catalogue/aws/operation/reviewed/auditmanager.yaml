@@ -1,0 +1,3 @@
+reads: [ValidateAssessmentReportIntegrity]
+grants-access: [GetAssessmentReportUrl, GetEvidenceFileUploadUrl]
+not-secret: ["*"]

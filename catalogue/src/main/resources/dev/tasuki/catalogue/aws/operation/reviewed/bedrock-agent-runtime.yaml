@@ -1,0 +1,3 @@
+reads: [Retrieve]
+not-secret: ["*"]
+secret: [KnowledgeBaseRetrievalResult.content]

@@ -1,0 +1,4 @@
+reads: [ValidateFlowDefinition]
+not-secret: ["*"]
+changes:
+  StartIngestionJob: { risk: disruptive, repeat: token }

@@ -1,0 +1,2 @@
+changes:
+  ProvideAnomalyFeedback: { risk: reversible, repeat: safe }

@@ -1,0 +1,3 @@
+grants-access: [CreateParticipant, GetFederationToken, StartAttachedFileUpload]
+not-secret: [description, displayName, instanceAlias, name, segmentAttributes]
+secret: [participantToken, DownloadUrlMetadata.url]

@@ -1,0 +1,3 @@
+grants-access: [ExecuteCommand]
+not-secret: [environment, repositoryCredentials]
+secret: [KeyValuePair.value, LogConfiguration.options]

@@ -1,0 +1,10 @@
+looks:
+  system: { by: DescribeFileSystems, with: { fileSystemId: "${params.fileSystemId}" } }
+changes:
+  UpdateFileSystem:
+    risk: disruptive
+    repeat: safe
+    look: system
+    facts: { throughputMode: "result.fileSystems.map(f, f.throughputMode)" }
+  CreateMountTarget: { risk: reversible, repeat: safe }
+  ModifyMountTargetSecurityGroups: { risk: disruptive, repeat: safe }

@@ -1,0 +1,53 @@
+secret: [License.token]
+looks:
+  cluster: { by: DescribeCluster, with: { name: "${params.name}" } }
+  addon: { by: DescribeAddon, with: { clusterName: "${params.clusterName}", addonName: "${params.addonName}" }, absent: [ResourceNotFoundException] }
+  nodegroup: { by: DescribeNodegroup, with: { clusterName: "${params.clusterName}", nodegroupName: "${params.nodegroupName}" } }
+changes:
+  StartInsightsRefresh: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  UpdateClusterVersion:
+    risk: dangerous
+    repeat: token
+    look: cluster
+    facts: { version: result.cluster.version, status: result.cluster.status }
+  UpdateClusterConfig:
+    risk: dangerous
+    repeat: token
+    look: cluster
+    facts:
+      publicAccess: result.cluster.resourcesVpcConfig.endpointPublicAccess
+      privateAccess: result.cluster.resourcesVpcConfig.endpointPrivateAccess
+      publicAccessCidrs: result.cluster.resourcesVpcConfig.publicAccessCidrs.sort()
+  CreateAddon: { risk: disruptive, repeat: token }
+  UpdateAddon:
+    risk: disruptive
+    repeat: token
+    look: addon
+    facts: { addonVersion: result.addon.addonVersion }
+  DeleteAddon:
+    risk: dangerous
+    repeat: safe
+    done: [ResourceNotFoundException]
+    look: addon
+    facts: { addonVersion: result.addon.addonVersion }
+  UpdateNodegroupVersion:
+    risk: disruptive
+    repeat: token
+    look: nodegroup
+    facts: { releaseVersion: result.nodegroup.releaseVersion }
+  UpdateNodegroupConfig:
+    risk: disruptive
+    repeat: token
+    look: nodegroup
+    facts: { scalingConfig: result.nodegroup.scalingConfig }
+  CreateAccessEntry:
+    risk: dangerous
+    repeat: token
+    undo: { by: DeleteAccessEntry, with: [clusterName, principalArn] }
+  DeleteAccessEntry: { risk: dangerous, repeat: safe, done: [ResourceNotFoundException] }
+  AssociateAccessPolicy:
+    risk: dangerous
+    repeat: safe
+    undo: { by: DisassociateAccessPolicy, with: [clusterName, policyArn, principalArn] }
+  DisassociateAccessPolicy: { risk: dangerous, repeat: safe, done: [ResourceNotFoundException] }
+  DeletePodIdentityAssociation: { risk: dangerous, repeat: safe, done: [ResourceNotFoundException] }

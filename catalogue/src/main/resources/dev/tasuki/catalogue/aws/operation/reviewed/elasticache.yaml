@@ -1,0 +1,29 @@
+looks:
+  group: { by: DescribeReplicationGroups, with: { replicationGroupId: "${params.replicationGroupId}" }, absent: [ReplicationGroupNotFoundFault] }
+changes:
+  ModifyReplicationGroup:
+    risk: dangerous
+    repeat: safe
+    look: group
+    facts:
+      primary: result.replicationGroups.map(g, g.nodeGroups.map(n, n.nodeGroupMembers.filter(m, m.currentRole == 'primary').map(m, m.cacheClusterId)).flatten()).flatten().sort()
+      status: result.replicationGroups.map(g, g.status)
+  CreateReplicationGroup:
+    risk: reversible
+    repeat: probe
+    look: group
+    probe:
+      happened: result.replicationGroups.exists(g, g.replicationGroupCreateTime >= since)
+      not-happened: size(result.replicationGroups) == 0
+      answer: { replicationGroup: "${result.replicationGroups[0]}" }
+  # Both take the count that is wanted, not a difference.
+  IncreaseReplicaCount: { risk: disruptive, repeat: safe, done: [NoOperationFault] }
+  ModifyReplicationGroupShardConfiguration:
+    risk: dangerous
+    repeat: safe
+    look: group
+    facts: { shards: "result.replicationGroups.map(g, size(g.nodeGroups))" }
+  TestFailover:
+    risk: disruptive
+    repeat: ask
+    summary: "A test tool of AWS, limited in number and possibly blocked in large events: for drills only."

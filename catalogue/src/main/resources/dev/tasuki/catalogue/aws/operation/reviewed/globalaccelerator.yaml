@@ -1,0 +1,8 @@
+looks:
+  group: { by: DescribeEndpointGroup, with: { endpointGroupArn: "${params.endpointGroupArn}" } }
+changes:
+  UpdateEndpointGroup:
+    risk: dangerous
+    repeat: safe
+    look: group
+    facts: { endpoints: "result.endpointGroup.endpointDescriptions.map(e, e.endpointId).sort()" }

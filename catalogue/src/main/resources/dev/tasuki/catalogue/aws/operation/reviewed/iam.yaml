@@ -1,0 +1,22 @@
+reads: [SimulateCustomPolicy, SimulatePrincipalPolicy]
+grants-access:
+  - CreateAccessKey
+  - CreateServiceSpecificCredential
+  - CreateVirtualMFADevice
+  - ResetServiceSpecificCredential
+  - SendDelegationToken
+not-secret: [removePrivateKey]
+changes:
+  GenerateCredentialReport: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  GenerateServiceLastAccessedDetails: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  UpdateAccessKey: { risk: dangerous, repeat: safe }
+  DeleteAccessKey: { risk: irreversible, repeat: safe, done: [NoSuchEntity] }
+  DeleteLoginProfile: { risk: dangerous, repeat: safe, done: [NoSuchEntity] }
+  DetachUserPolicy: { risk: dangerous, repeat: safe, done: [NoSuchEntity] }
+  DetachRolePolicy: { risk: dangerous, repeat: safe, done: [NoSuchEntity] }
+  PutUserPolicy: { risk: dangerous, repeat: safe }
+  PutRolePolicy: { risk: dangerous, repeat: safe }
+  DeleteUserPolicy: { risk: irreversible, repeat: safe, done: [NoSuchEntity] }
+  DeleteRolePolicy: { risk: irreversible, repeat: safe, done: [NoSuchEntity] }
+  DeleteUser: { risk: irreversible, repeat: safe, done: [NoSuchEntity] }
+  UpdateOpenIDConnectProviderThumbprint: { risk: dangerous, repeat: safe }

@@ -1,0 +1,2 @@
+reads: [IsMemberInGroups]
+not-secret: ["*"]

@@ -1,0 +1,14 @@
+reads: [FilterLogEvents, TestMetricFilter, TestTransformer]
+looks:
+  groups: { by: DescribeLogGroups, with: { logGroupNamePrefix: "${params.logGroupName}" } }
+changes:
+  StartQuery: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  StopQuery: { risk: temporary, repeat: safe, no-undo: It only removes what was made to look. }
+  # A shorter retention deletes events.
+  PutRetentionPolicy:
+    risk: dangerous
+    repeat: safe
+    look: groups
+    facts:
+      retentionInDays: result.logGroups.filter(g, g.logGroupName == params.logGroupName).map(g, g.retentionInDays)
+  PutSubscriptionFilter: { risk: disruptive, repeat: safe }

@@ -1,0 +1,2 @@
+changes:
+  UpdateAccountSettings: { risk: disruptive, repeat: safe }

@@ -1,0 +1,3 @@
+changes:
+  UpdateRoutingControlState: { risk: dangerous, repeat: safe }
+  UpdateRoutingControlStates: { risk: dangerous, repeat: safe }

@@ -1,0 +1,2 @@
+changes:
+  UpdateSchedule: { risk: disruptive, repeat: token }

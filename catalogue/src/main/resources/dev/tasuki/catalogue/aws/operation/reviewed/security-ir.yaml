@@ -1,0 +1,4 @@
+grants-access: [GetCaseAttachmentDownloadUrl, GetCaseAttachmentUploadUrl]
+not-secret: ["*"]
+changes:
+  CreateCase: { risk: reversible, repeat: token }

@@ -1,0 +1,7 @@
+secret:
+  - variables
+  - stageVariables
+  - stageVariableOverrides
+  - "*EnvironmentVariablesDetails.value"
+  - "*EnvironmentDetails.value"
+  - authUrl

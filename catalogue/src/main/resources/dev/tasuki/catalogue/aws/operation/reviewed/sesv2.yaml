@@ -1,0 +1,2 @@
+not-secret: ["*"]
+secret: [domainSigningPrivateKey, ExportDestination.s3Url, failedRecordsS3Url]

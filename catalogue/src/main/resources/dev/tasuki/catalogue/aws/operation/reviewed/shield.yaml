@@ -1,0 +1,3 @@
+changes:
+  AssociateDRTRole: { risk: dangerous, repeat: safe }
+  EnableApplicationLayerAutomaticResponse: { risk: dangerous, repeat: safe }

@@ -1,0 +1,10 @@
+grants-access:
+  - AssumeRole
+  - AssumeRoleWithSAML
+  - AssumeRoleWithWebIdentity
+  - AssumeRoot
+  - GetDelegatedAccessToken
+  - GetFederationToken
+  - GetSessionToken
+  - GetWebIdentityToken
+reads: [DecodeAuthorizationMessage]

@@ -1,0 +1,3 @@
+changes:
+  CreateCase: { risk: reversible, repeat: ask }
+  AddCommunicationToCase: { risk: reversible, repeat: ask }

@@ -1,0 +1,3 @@
+not-secret: [username]
+changes:
+  UpdateDbInstance: { risk: disruptive, repeat: safe }

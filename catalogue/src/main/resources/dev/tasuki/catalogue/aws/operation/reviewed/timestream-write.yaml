@@ -1,0 +1,3 @@
+not-secret: [clientToken]
+changes:
+  ResumeBatchLoadTask: { risk: disruptive, repeat: safe }
