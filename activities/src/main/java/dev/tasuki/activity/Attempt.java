@@ -1,12 +1,18 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.trust.Proven;
 import java.time.Duration;
 import java.util.Map;
 
 /** What a hand may know and do while it acts, looks or probes. */
 public interface Attempt {
   ActionCall call();
+
+  /** Who asked and who approved, by their signatures. Outside a run nobody did. */
+  default Proven proven() {
+    return new Proven(false, "");
+  }
 
   /**
    * Makes sure that nobody has paused it, and that this attempt is still the current one, by a

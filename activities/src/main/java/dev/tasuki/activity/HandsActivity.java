@@ -133,7 +133,7 @@ public final class HandsActivity implements DynamicActivity {
             pass(change, hand.contract().facts(call.input()), sent);
           }
         };
-    try (TemporalAttempt attempt = attempt(call, context, pass)) {
+    try (TemporalAttempt attempt = attempt(call, proven, context, pass)) {
       try {
         I input = Inputs.decode(hand.contract(), call.input());
         if (ActivityNames.isLook(name)) {
@@ -199,8 +199,7 @@ public final class HandsActivity implements DynamicActivity {
       if (changes) {
         return credentials.checkChange(call, facts, caller);
       }
-      credentials.checkRun(call, caller);
-      return new Proven(false, "");
+      return credentials.checkRun(call, caller);
     } catch (RuntimeException e) {
       if (e instanceof RunbookException refused
           && refused.error().category() == ErrorCategory.DENIED) {
@@ -223,10 +222,11 @@ public final class HandsActivity implements DynamicActivity {
   }
 
   private static TemporalAttempt attempt(
-      ActionCall call, ActivityExecutionContext context, TemporalAttempt.Pass pass) {
+      ActionCall call, Proven proven, ActivityExecutionContext context, TemporalAttempt.Pass pass) {
     ActivityInfo info = context.getInfo();
     return new TemporalAttempt(
         call,
+        proven,
         new TemporalHeartbeats(
             context.getWorkflowClient().newActivityCompletionClient(), info.getTaskToken()),
         pass,

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Timing;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.trust.Proven;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +33,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private static final int FENCES = 3;
 
   private final ActionCall call;
+  private final Proven proven;
   private final Heartbeats heartbeats;
   private final Pass pass;
   private final LineReports reports;
@@ -70,6 +72,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
    */
   TemporalAttempt(
       ActionCall call,
+      Proven proven,
       Heartbeats heartbeats,
       Pass pass,
       LineReports reports,
@@ -78,6 +81,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       LongSupplier nanos) {
     this.nanos = nanos;
     this.call = call;
+    this.proven = proven;
     // What lost attempts reported stays reported until this one has something to say.
     this.progress = call.hint().orElseGet(Collections::emptySortedMap);
     this.heartbeats = heartbeats;
@@ -92,6 +96,11 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   @Override
   public ActionCall call() {
     return call;
+  }
+
+  @Override
+  public Proven proven() {
+    return proven;
   }
 
   @Override

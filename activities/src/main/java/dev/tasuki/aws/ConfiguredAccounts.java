@@ -7,7 +7,9 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,12 +45,38 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
   private final Map<Place, AutoScalingClient> autoScaling = new ConcurrentHashMap<>();
   private final Map<Place, Ec2Client> ec2 = new ConcurrentHashMap<>();
 
+  private final Map<Place, StsClient> sts = new ConcurrentHashMap<>();
+  private final RoleSessions sessions;
+
   private record Place(String account, String region) {}
 
   public ConfiguredAccounts(
       SortedMap<String, Account> accounts, Function<SecretReference, String> secrets) {
     this.accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
     this.secrets = secrets;
+    this.sessions =
+        new RoleSessions(
+            (account, region) ->
+                sts.computeIfAbsent(
+                    new Place(account.name(), region), _ -> sts(Optional.of(account), region)),
+            secrets,
+            InstantSource.system());
+  }
+
+  /** The identity that reads in an account, for requests that are signed without the SDK. */
+  public AwsCredentialsProvider reading(String name) {
+    Account account = of(new Target(name, "account", name, "", "", ""));
+    if (account.read().isEmpty()) {
+      return credentials(account);
+    }
+    return () ->
+        sessions.of(
+            new RoleSessions.Wanted(
+                account,
+                account.regions().getFirst(),
+                account.read().get(),
+                SessionNames.WORKER,
+                List.of()));
   }
 
   @Override

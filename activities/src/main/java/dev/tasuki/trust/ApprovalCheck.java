@@ -56,26 +56,29 @@ final class ApprovalCheck {
   /**
    * What is reversible and stands under no gate needs no approval; everything else does.
    *
+   * @return who approved, sorted
    * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}
    */
-  void check(ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
+  List<String> check(
+      ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
     if (call.approval().isEmpty()) {
       if (risk.atLeast(Risk.DISRUPTIVE)) {
         throw unproven(call, "it is " + risk.word() + ", and no approval comes with it");
       }
-      return;
+      return List.of();
     }
     GateProof proof = call.approval().get();
     checkQuestion(call, action, proof, start);
     GatePolicy needed = policy.apply(request(call, proof.question(), risk));
     if (needed.contain().filter(rule -> rule.covers(action, proof.aside())).isPresent()) {
-      return;
+      return List.of();
     }
     List<DecisionRecord> decisions = decisions(call, proof);
     checkPeople(call, proof.question(), risk, decisions, start, changed);
     if (!proof.aside()) {
       checkAge(call, decisions);
     }
+    return decisions.stream().map(one -> one.person().name()).distinct().sorted().toList();
   }
 
   private static void checkQuestion(

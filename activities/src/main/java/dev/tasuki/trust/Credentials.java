@@ -11,7 +11,7 @@ public interface Credentials {
    * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED};
    *     {@code TEMPORAL_UNREACHABLE} when it cannot be found out
    */
-  void checkRun(ActionCall call, Caller caller);
+  Proven checkRun(ActionCall call, Caller caller);
 
   /**
    * For what may change something, as {@link #checkRun}, and more.

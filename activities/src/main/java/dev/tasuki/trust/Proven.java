@@ -1,9 +1,25 @@
 package dev.tasuki.trust;
 
+import dev.tasuki.attempt.RunReference;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * What a change was found to be.
+ * What a call was found to be.
  *
  * @param aside whether the definition has it as what takes back, or comes after, another step
- * @param requester name of whoever asked for the run; empty where nothing is changed
+ * @param requester name of whoever asked for the run
+ * @param approvers whose signed approvals were verified for this change, sorted
+ * @param root the run whose start was signed, if this one runs inside it
  */
-public record Proven(boolean aside, String requester) {}
+public record Proven(
+    boolean aside, String requester, List<String> approvers, Optional<RunReference> root) {
+  public Proven {
+    approvers = List.copyOf(approvers);
+  }
+
+  /** Of a call that nobody approved, in a run without a parent. */
+  public Proven(boolean aside, String requester) {
+    this(aside, requester, List.of(), Optional.empty());
+  }
+}

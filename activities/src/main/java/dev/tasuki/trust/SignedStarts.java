@@ -1,6 +1,7 @@
 package dev.tasuki.trust;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -10,6 +11,7 @@ import dev.tasuki.record.StartRecord;
 import dev.tasuki.signature.Verifier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Follows a call to the run that it comes from, and that run to the start that was signed. */
 final class SignedStarts {
@@ -56,6 +58,17 @@ final class SignedStarts {
     same("mode", origin.start().mode(), call.mode());
     same("time of the start", prove(run, 0).at(), call.lineage().since());
     return origin;
+  }
+
+  /** The outermost run around one that {@link #of} has proven; empty if it has no parent. */
+  Optional<RunReference> root(Caller caller) {
+    Optional<RunReference> root = Optional.empty();
+    Beginning run = beginning(caller.workflowId(), caller.runId());
+    while (run.parent().isPresent()) {
+      run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
+      root = Optional.of(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
+    }
+    return root;
   }
 
   /** What a run remembers counts only if the run that began remembers nothing. */

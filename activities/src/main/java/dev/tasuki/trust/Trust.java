@@ -11,6 +11,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.signature.Verifier;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,8 +45,9 @@ public final class Trust implements Credentials {
   }
 
   @Override
-  public void checkRun(ActionCall call, Caller caller) {
-    var _ = lineage.of(call, caller);
+  public Proven checkRun(ActionCall call, Caller caller) {
+    String requester = lineage.of(call, caller).start().requester().name();
+    return new Proven(false, requester, List.of(), lineage.root(caller));
   }
 
   @Override
@@ -60,8 +62,9 @@ public final class Trust implements Credentials {
     ChangedBy changed = ChangedBy.of(call, verifier);
     WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
-    approvals.check(call, facts.action(), risk, origin.start(), changed);
-    return new Proven(written.aside(), origin.start().requester().name());
+    List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
+    return new Proven(
+        written.aside(), origin.start().requester().name(), approvers, lineage.root(caller));
   }
 
   private static Optional<Risk> stricter(Optional<Risk> one, Optional<Risk> other) {

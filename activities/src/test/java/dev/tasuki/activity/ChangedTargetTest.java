@@ -101,7 +101,9 @@ class ChangedTargetTest {
 
   private record Believing() implements Credentials {
     @Override
-    public void checkRun(ActionCall call, Caller caller) {}
+    public Proven checkRun(ActionCall call, Caller caller) {
+      return new Proven(false, "ichiro");
+    }
 
     @Override
     public Proven checkChange(ActionCall call, ContractFacts facts, Caller caller) {

@@ -17,9 +17,10 @@ final class RecordingCredentials implements Credentials {
   boolean aside;
 
   @Override
-  public void checkRun(ActionCall call, Caller caller) {
+  public Proven checkRun(ActionCall call, Caller caller) {
     asked.add("run " + call.step());
     refuse();
+    return new Proven(false, "ichiro");
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activity.Heartbeats.Standing;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.trust.Proven;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
@@ -37,7 +38,14 @@ class TemporalAttemptTest {
 
   private TemporalAttempt attempt(Duration heartbeat) {
     return new TemporalAttempt(
-        Calls.of(new TreeMap<>()), temporal, FREE, QUIET, LONG, heartbeat, System::nanoTime);
+        Calls.of(new TreeMap<>()),
+        new Proven(false, "ichiro"),
+        temporal,
+        FREE,
+        QUIET,
+        LONG,
+        heartbeat,
+        System::nanoTime);
   }
 
   @Test
@@ -83,7 +91,14 @@ class TemporalAttemptTest {
           return temporal.beat(details);
         };
     return new TemporalAttempt(
-        Calls.of(new TreeMap<>()), slow, FREE, QUIET, LONG, Duration.ZERO, clock::get);
+        Calls.of(new TreeMap<>()),
+        new Proven(false, "ichiro"),
+        slow,
+        FREE,
+        QUIET,
+        LONG,
+        Duration.ZERO,
+        clock::get);
   }
 
   @Test
@@ -108,6 +123,7 @@ class TemporalAttemptTest {
     try (TemporalAttempt attempt =
         new TemporalAttempt(
             Calls.of(new TreeMap<>()),
+            new Proven(false, "ichiro"),
             temporal,
             FREE,
             QUIET,
@@ -145,6 +161,7 @@ class TemporalAttemptTest {
     try (TemporalAttempt attempt =
         new TemporalAttempt(
             Calls.hinted(Calls.of(new TreeMap<>()), hint),
+            new Proven(false, "ichiro"),
             temporal,
             FREE,
             QUIET,

@@ -25,7 +25,7 @@ final class AccessReader {
   private static final String ENDPOINT = "endpoint";
   private static final String AUTHORITY = "certificate-authority";
   private static final String AUTHORITY_DATA = "certificate-authority-data";
-  private static final ValueForm<String> ROLE =
+  static final ValueForm<String> ROLE =
       ValueForm.matching(
           "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
           "ARN of a role",
@@ -34,7 +34,7 @@ final class AccessReader {
   private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
 
   /** As words, since the value of a variable is none of YAML's booleans. */
-  private static final SortedMap<String, Boolean> BOOLEANS =
+  static final SortedMap<String, Boolean> BOOLEANS =
       new TreeMap<>(Map.of("true", true, "false", false));
 
   private AccessReader() {}

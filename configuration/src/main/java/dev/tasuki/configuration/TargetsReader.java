@@ -38,7 +38,11 @@ final class TargetsReader {
             in.value("endpoint", ValueForms::url),
             in.value(KEY_ID, ValueForms.secret(KEY_ID)),
             in.value(KEY, ValueForms.secret(KEY)),
-            pool(in));
+            pool(in),
+            in.optional("read", AccountRightsReader::role),
+            in.optional("change", AccountRightsReader::role),
+            AccountRightsReader.limits(in));
+    AccountRightsReader.check(account, in);
     in.refuseEmpty(
         "regions",
         "the account " + name + " has no region",

@@ -127,6 +127,8 @@ public record TasukiConfiguration(
    * @param accessKeyId with {@code secretAccessKey}, a fixed identity; otherwise the SDK's default
    *     chain
    * @param pool as of a cluster
+   * @param read assumed to read; without it that identity reads itself
+   * @param change assumed to change
    */
   public record Account(
       String name,
@@ -137,9 +139,48 @@ public record TasukiConfiguration(
       Optional<String> endpoint,
       Optional<SecretReference> accessKeyId,
       Optional<SecretReference> secretAccessKey,
-      Optional<String> pool) {
+      Optional<String> pool,
+      Optional<AccountRole> read,
+      Optional<AccountRole> change,
+      AccountLimits limits) {
     public Account {
       regions = List.copyOf(regions);
+    }
+
+    /** One without roles, with the default limits. */
+    public Account(
+        String name,
+        String environment,
+        String id,
+        String owner,
+        List<String> regions,
+        Optional<String> endpoint,
+        Optional<SecretReference> accessKeyId,
+        Optional<SecretReference> secretAccessKey,
+        Optional<String> pool) {
+      this(
+          name,
+          environment,
+          id,
+          owner,
+          regions,
+          endpoint,
+          accessKeyId,
+          secretAccessKey,
+          pool,
+          Optional.empty(),
+          Optional.empty(),
+          AccountLimits.DEFAULT);
+    }
+
+    /** That of its first region. */
+    public String partition() {
+      return AwsPartitions.of(regions.isEmpty() ? "" : regions.getFirst());
+    }
+
+    /** False if it is protected, or has a role to read and none to change. */
+    public boolean changeable() {
+      return !limits.protectedAccount() && (read.isEmpty() || change.isPresent());
     }
   }
 

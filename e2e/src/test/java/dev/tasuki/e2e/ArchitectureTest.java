@@ -69,6 +69,7 @@ final class ArchitectureTest {
     "dev.tasuki.interpreter..",
     "dev.tasuki.lock..",
     "dev.tasuki.memory..",
+    "dev.tasuki.targetcount..",
     "dev.tasuki.namespace..",
     "dev.tasuki.review..",
     "dev.tasuki.switches..",

@@ -20,6 +20,9 @@ public final class ActivityNames {
   /** Takes the key of a lock, answers who of its runs is gone. */
   public static final String LOCK_WATCH = "tasuki.lock-watch";
 
+  /** Takes a {@link RunReference}, answers whether that run is closed or deleted. */
+  public static final String RUN_GONE = "tasuki.run-gone";
+
   /** Takes an {@link EvidenceRequest}, answers an {@link EvidenceReference}. */
   public static final String EVIDENCE = "tasuki.evidence";
 

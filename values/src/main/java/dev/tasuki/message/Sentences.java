@@ -48,6 +48,7 @@ public final class Sentences {
                 "sentences",
                 "runs",
                 "hands",
+                "accounts",
                 "requests",
                 "systems",
                 "trials",

@@ -1,6 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.targetcount.TargetCountWorkflow;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -12,7 +13,7 @@ import io.temporal.client.WorkflowClient;
 import java.util.concurrent.TimeUnit;
 
 /** Whether runs are still open, whatever has become of their workflow ids. */
-final class RunChains {
+final class RunChains implements TargetCountWorkflow.RunEnds {
   private static final long ANSWER_SECONDS = 5;
 
   private final WorkflowClient client;
@@ -27,7 +28,8 @@ final class RunChains {
    *
    * @throws StatusRuntimeException where Temporal does not say
    */
-  boolean gone(RunReference run) {
+  @Override
+  public boolean gone(RunReference run) {
     WorkflowExecutionInfo now;
     try {
       now =

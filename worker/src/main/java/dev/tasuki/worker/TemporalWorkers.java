@@ -8,6 +8,7 @@ import dev.tasuki.memory.Remembering;
 import dev.tasuki.review.ReviewOfRun;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.switches.SwitchesOfNamespace;
+import dev.tasuki.targetcount.TargetCountOfRun;
 import dev.tasuki.workflow.RunbookWorkflow;
 import dev.tasuki.workflow.TaskQueues;
 import io.micronaut.context.annotation.Factory;
@@ -61,8 +62,8 @@ final class TemporalWorkers {
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         BreakersOfTarget.register(worker, verifier, configuration.language());
         FairLock.register(worker, configuration.language());
-        worker.registerWorkflowImplementationTypes(Remembering.class);
-        worker.registerActivitiesImplementations(new WatchOfLock(client));
+        worker.registerWorkflowImplementationTypes(Remembering.class, TargetCountOfRun.class);
+        worker.registerActivitiesImplementations(new WatchOfLock(client), new RunChains(client));
       }
     }
     return factory;

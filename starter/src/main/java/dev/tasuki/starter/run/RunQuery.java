@@ -6,6 +6,7 @@ import dev.tasuki.memory.MemoryWorkflow;
 import dev.tasuki.review.ReviewWorkflow;
 import dev.tasuki.run.RunState;
 import dev.tasuki.switches.SwitchesWorkflow;
+import dev.tasuki.targetcount.TargetCountWorkflow;
 import dev.tasuki.workflow.NamespaceAttributes;
 import dev.tasuki.workflow.RunAttributes;
 import dev.tasuki.workflow.RunMemo;
@@ -31,7 +32,8 @@ record RunQuery(NamespaceAttributes found, String text) {
                 ReviewWorkflow.TYPE,
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,
-                MemoryWorkflow.TYPE)
+                MemoryWorkflow.TYPE,
+                TargetCountWorkflow.TYPE)
             .collect(Collectors.joining("', '", "('", "')"));
     return new RunQuery(
         found,

@@ -1,0 +1,72 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.attempt.CountedTargets;
+import dev.tasuki.attempt.TargetClaim;
+import dev.tasuki.aws.limit.TargetCounts;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.targetcount.TargetCountWorkflow;
+import dev.tasuki.workflow.TaskQueues;
+import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
+import io.temporal.client.UpdateOptions;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowUpdateStage;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks the workflow that counts a run's targets, and starts it with the first claim. */
+final class TemporalTargetCounts implements TargetCounts {
+  private final WorkflowClient client;
+  private final Duration patience;
+
+  TemporalTargetCounts(WorkflowClient client, Duration patience) {
+    this.client = client;
+    this.patience = patience;
+  }
+
+  @Override
+  public TargetClaim.Totals claim(TargetClaim claim) {
+    FutureTask<TargetClaim.Totals> answer = new FutureTask<>(() -> send(claim));
+    Thread.startVirtualThread(answer);
+    try {
+      return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw uncounted(e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw uncounted(e);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  private TargetClaim.Totals send(TargetClaim claim) {
+    WorkflowOptions count =
+        WorkflowOptions.newBuilder()
+            .setWorkflowId(TargetCountWorkflow.idOf(claim.root()))
+            .setTaskQueue(TaskQueues.DEFAULT)
+            .setWorkflowIdConflictPolicy(
+                WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
+            .setStaticSummary("Targets of " + claim.root().workflowId())
+            .build();
+    UpdateOptions<TargetClaim.Totals> update =
+        UpdateOptions.newBuilder(TargetClaim.Totals.class)
+            .setUpdateName(TargetCountWorkflow.CLAIM)
+            .setWaitForStage(WorkflowUpdateStage.COMPLETED)
+            .build();
+    return client
+        .newUntypedWorkflowStub(TargetCountWorkflow.TYPE, count)
+        .executeUpdateWithStart(update, new Object[] {claim}, new Object[] {CountedTargets.NONE});
+  }
+
+  private static RunbookException uncounted(Exception cause) {
+    return new RunbookException(
+        RunbookError.TEMPORAL_UNREACHABLE,
+        "the targets of this run could not be counted in Temporal, so the change was not sent",
+        cause);
+  }
+}
