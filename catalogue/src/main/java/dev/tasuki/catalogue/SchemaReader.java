@@ -27,7 +27,9 @@ final class SchemaReader {
       new ClassValue<>() {
         @Override
         protected List<Input> computeValue(Class<?> type) {
-          return Arrays.stream(type.getRecordComponents()).map(SchemaReader::input).toList();
+          return Arrays.stream(type.getRecordComponents())
+              .map(one -> input(declared(one)))
+              .toList();
         }
       };
 
@@ -47,6 +49,20 @@ final class SchemaReader {
 
   static List<Input> inputs(Class<?> type) {
     return INPUTS.get(type);
+  }
+
+  /** The component that has the annotations of this one. */
+  private static RecordComponent declared(RecordComponent component) {
+    SameAs same = component.getAnnotation(SameAs.class);
+    if (same == null) {
+      return component;
+    }
+    return Arrays.stream(same.value().getRecordComponents())
+        .filter(other -> other.getName().equals(component.getName()))
+        .filter(other -> other.getGenericType().equals(component.getGenericType()))
+        .findFirst()
+        .map(SchemaReader::declared)
+        .orElseThrow(() -> new IllegalStateException(same.value() + " has no " + component));
   }
 
   private static Input input(RecordComponent component) {
@@ -92,7 +108,7 @@ final class SchemaReader {
       if (unwrapped(component)) {
         outputs.addAll(outputs(component.getType()));
       } else {
-        outputs.add(output(component));
+        outputs.add(output(declared(component)));
       }
     }
     return List.copyOf(outputs);

@@ -4,11 +4,9 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Patterns;
-import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 
 /**
  * {@code argocd.pause-autosync}: sets {@code syncPolicy.automated.enabled: false}; prune and
@@ -39,15 +37,8 @@ public final class PauseAutosync {
   private PauseAutosync() {}
 
   public record Input(
-      @Describe(value = "Name of the Application.", example = "shop-api")
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String application,
-      @Describe(value = "Namespace of the Application.", example = "argocd")
-          @Targets
-          @Preset("argocd")
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace) {}
+      @SameAs(SyncApplication.Input.class) String application,
+      @SameAs(SyncApplication.Input.class) String namespace) {}
 
   public record Output(
       @Describe(

@@ -3,10 +3,10 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 
@@ -39,15 +39,8 @@ public final class RollBackApplication {
   private RollBackApplication() {}
 
   public record Input(
-      @Describe(value = "Name of the Application.", example = "shop-api")
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String application,
-      @Describe(value = "Namespace of the Application.", example = "argocd")
-          @Targets
-          @Preset("argocd")
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(SyncApplication.Input.class) String application,
+      @SameAs(SyncApplication.Input.class) String namespace,
       @Describe(
               value =
                   "Which deployment to bring back: the `id` of an entry of the Application's"
@@ -59,8 +52,5 @@ public final class RollBackApplication {
       @Describe(value = "Also delete what that revision does not have.", example = "false")
           @Preset("false")
           boolean prune,
-      @Describe(value = "How long the operation may take.", example = "10m")
-          @Preset("10m")
-          @Bounds(min = "5s", max = "1h")
-          Duration within) {}
+      @SameAs(SyncApplication.Input.class) Duration within) {}
 }

@@ -3,11 +3,9 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
-import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 
 /**
  * {@code argocd.terminate}: asks Argo CD to break off the operation that is under way. It only
@@ -34,15 +32,8 @@ public final class TerminateOperation {
   private TerminateOperation() {}
 
   public record Input(
-      @Describe(value = "Name of the Application.", example = "shop-api")
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String application,
-      @Describe(value = "Namespace of the Application.", example = "argocd")
-          @Targets
-          @Preset("argocd")
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace) {}
+      @SameAs(SyncApplication.Input.class) String application,
+      @SameAs(SyncApplication.Input.class) String namespace) {}
 
   public record Output(
       @Describe(

@@ -3,12 +3,12 @@ package dev.tasuki.catalogue.aws;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.kubernetes.CordonNode;
 import java.time.Duration;
 
 /**
@@ -55,10 +55,7 @@ public final class ReplaceInstance {
   private ReplaceInstance() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node,
+      @SameAs(CordonNode.Input.class) String node,
       @Describe(
               value =
                   "Also lower the group's desired capacity by one, so that no instance takes its"

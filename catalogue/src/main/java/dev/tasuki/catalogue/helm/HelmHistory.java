@@ -2,13 +2,13 @@ package dev.tasuki.catalogue.helm;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
@@ -37,16 +37,8 @@ public final class HelmHistory {
   private HelmHistory() {}
 
   public record Input(
-      @Describe(
-              value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
-              example = "helm")
-          @Constant
-          @Bounds(pattern = Patterns.LISTED)
-          String image,
-      @Describe(value = "Namespace of the Job.", example = "ops")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(RunJob.Input.class) String image,
+      @SameAs(RunJob.Input.class) String namespace,
       @Describe(value = "Service account whose token the Job has.", example = "helm")
           @Bounds(pattern = Patterns.NAME)
           String serviceAccount,
@@ -82,9 +74,7 @@ public final class HelmHistory {
               example = "Error: release: not found")
           @Bounds(max = "16384")
           String text,
-      @Describe(value = "Name of the Job.", example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
-          @Bounds(max = "63")
-          String job) {
+      @SameAs(RunJob.Output.class) String job) {
     public Output {
       revisions = List.copyOf(revisions);
     }

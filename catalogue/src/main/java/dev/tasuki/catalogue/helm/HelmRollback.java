@@ -2,13 +2,12 @@ package dev.tasuki.catalogue.helm;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.kubernetes.RunJob;
@@ -37,27 +36,11 @@ public final class HelmRollback {
   private HelmRollback() {}
 
   public record Input(
-      @Describe(
-              value = "Name of the image; `pods.images` in tasuki.yml says which are allowed.",
-              example = "helm")
-          @Constant
-          @Bounds(pattern = Patterns.LISTED)
-          String image,
-      @Describe(value = "Namespace of the Job.", example = "ops")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
-      @Describe(value = "Service account whose token the Job has.", example = "helm")
-          @Bounds(pattern = Patterns.NAME)
-          String serviceAccount,
-      @Describe(value = "Name of the release.", example = "shop")
-          @Targets
-          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,51}[a-z0-9])?")
-          String release,
-      @Describe(value = "Namespace of the release.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String releaseNamespace,
+      @SameAs(RunJob.Input.class) String image,
+      @SameAs(RunJob.Input.class) String namespace,
+      @SameAs(HelmHistory.Input.class) String serviceAccount,
+      @SameAs(HelmHistory.Input.class) String release,
+      @SameAs(HelmHistory.Input.class) String releaseNamespace,
       @Describe(value = "The revision to return to.", example = "6")
           @Targets
           @Bounds(min = "1", max = "1000000")
@@ -81,7 +64,5 @@ public final class HelmRollback {
       @Describe(value = "What helm wrote.", example = "Rollback was a success! Happy Helming!")
           @Bounds(max = "16384")
           String text,
-      @Describe(value = "Name of the Job.", example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
-          @Bounds(max = "63")
-          String job) {}
+      @SameAs(RunJob.Output.class) String job) {}
 }

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
@@ -58,22 +59,9 @@ public final class ApplyObject {
           @Constant
           @Bounds(pattern = Patterns.KIND)
           String kind,
-      @Describe(
-              value =
-                  "Group and version of a custom resource; left out for the kinds that Tasuki knows.",
-              example = "argoproj.io/v1alpha1")
-          @Targets
-          @Constant
-          @Preset("")
-          @Bounds(pattern = Patterns.API_VERSION)
-          String apiVersion,
-      @Describe(value = "Its namespace; left out for a kind that has none.", example = "shop")
-          @Targets
-          @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
-          String namespace,
-      @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
-          String name,
+      @SameAs(PatchObject.Input.class) String apiVersion,
+      @SameAs(PatchObject.Input.class) String namespace,
+      @SameAs(PatchObject.Input.class) String name,
       @Describe(
               value =
                   "The object as in a manifest, without kind, apiVersion, and the metadata given here.",
@@ -94,8 +82,7 @@ public final class ApplyObject {
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "There was none before.", example = "true") boolean created,
-      @Describe(value = "UID of the object.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
-          String uid,
+      @SameAs(PatchObject.Output.class) String uid,
       @Describe(value = "Its version before; empty if there was none.", example = "184460")
           @Bounds(max = "64")
           String resourceVersionBefore,

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -57,14 +58,8 @@ public final class DebugPod {
           @Constant
           @Bounds(pattern = Patterns.LISTED)
           String image,
-      @Describe(value = "Namespace of the pod.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
-      @Describe(value = "Name of the pod.", example = "api-7c9d8-x2x4z")
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String pod,
+      @SameAs(Exec.Input.class) String namespace,
+      @SameAs(Exec.Input.class) String pod,
       @Describe(
               value = "The container whose processes it sees; empty for the pod's only one.",
               example = "api")
@@ -91,6 +86,5 @@ public final class DebugPod {
               example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
           @Bounds(max = "63")
           String container,
-      @Describe(value = "UID of the pod.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
-          String uid) {}
+      @SameAs(Exec.Output.class) String uid) {}
 }

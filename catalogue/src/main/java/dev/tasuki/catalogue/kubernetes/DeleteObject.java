@@ -3,13 +3,13 @@ package dev.tasuki.catalogue.kubernetes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
@@ -49,29 +49,10 @@ public final class DeleteObject {
   private DeleteObject() {}
 
   public record Input(
-      @Describe(
-              value = "The kind of object; that of a custom resource together with `apiVersion`.",
-              example = "RoleBinding")
-          @Targets
-          @Constant
-          @Bounds(pattern = Patterns.KIND)
-          String kind,
-      @Describe(
-              value =
-                  "Group and version of a custom resource; left out for the kinds that Tasuki knows.",
-              example = "argoproj.io/v1alpha1")
-          @Targets
-          @Constant
-          @Preset("")
-          @Bounds(pattern = Patterns.API_VERSION)
-          String apiVersion,
-      @Describe(value = "Its namespace; left out for a kind that has none.", example = "shop")
-          @Targets
-          @Preset("")
-          @Bounds(pattern = Patterns.NAMESPACE_OR_NONE)
-          String namespace,
-      @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
-          String name,
+      @SameAs(ApplyObject.Input.class) String kind,
+      @SameAs(PatchObject.Input.class) String apiVersion,
+      @SameAs(PatchObject.Input.class) String namespace,
+      @SameAs(PatchObject.Input.class) String name,
       @Describe(
               value = "The UID it has to have: not another object that has taken its name.",
               example = Patterns.UID_EXAMPLE)

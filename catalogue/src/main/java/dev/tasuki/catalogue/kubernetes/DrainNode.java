@@ -3,12 +3,11 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
-import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,10 +57,7 @@ public final class DrainNode {
   private DrainNode() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node,
+      @SameAs(CordonNode.Input.class) String node,
       @Describe(
               value = "How long a pod gets to end; left out, what the pod itself asks for.",
               example = "60s")

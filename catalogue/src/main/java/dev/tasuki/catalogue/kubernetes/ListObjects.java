@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import java.util.List;
@@ -33,14 +34,7 @@ public final class ListObjects {
           @Constant
           @Bounds(pattern = Patterns.KIND)
           String kind,
-      @Describe(
-              value =
-                  "Group and version of a custom resource, whose whole object is then the answer; left out for the kinds that Tasuki knows.",
-              example = "karpenter.sh/v1")
-          @Constant
-          @Preset("")
-          @Bounds(pattern = Patterns.API_VERSION)
-          String apiVersion,
+      @SameAs(GetObject.Input.class) String apiVersion,
       @Describe(
               value =
                   "Only objects of this namespace; empty for all, and always for a kind that has none.",

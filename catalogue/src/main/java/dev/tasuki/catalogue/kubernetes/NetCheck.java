@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -77,17 +78,14 @@ public final class NetCheck {
   }
 
   public record Output(
-      @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
-          boolean changed,
+      @SameAs(RunJob.Output.class) boolean changed,
       @Describe(value = "Every target could be reached.", example = "true") boolean ok,
       @Describe(
               value = "One entry for each target, in their order.",
               example = "[ { target: \"dns://api.shop.svc\", ok: true, exitCode: 0 } ]")
           @Bounds(max = "20")
           List<Reached> results,
-      @Describe(value = "Name of the Job.", example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
-          @Bounds(max = "63")
-          String job) {
+      @SameAs(RunJob.Output.class) String job) {
     public Output {
       results = List.copyOf(results);
     }

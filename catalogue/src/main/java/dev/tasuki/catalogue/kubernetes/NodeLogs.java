@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
@@ -51,10 +52,7 @@ public final class NodeLogs {
   private NodeLogs() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node,
+      @SameAs(CordonNode.Input.class) String node,
       @Describe(
               value =
                   "What to pack: `All`, or some of `Base`, `Device`, `Networking`, `Runtime` and `System`.",

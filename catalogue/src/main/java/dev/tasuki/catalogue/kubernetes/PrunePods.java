@@ -4,10 +4,10 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.util.List;
@@ -41,10 +41,7 @@ public final class PrunePods {
   private PrunePods() {}
 
   public record Input(
-      @Describe(value = "Their namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(QuarantinePods.Input.class) String namespace,
       @Describe(
               value = "Only pods whose labels fit this selector; empty for all.",
               example = "app=api")

@@ -4,9 +4,9 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -35,14 +35,8 @@ public final class ReleasePods {
   private ReleasePods() {}
 
   public record Input(
-      @Describe(value = "Their namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
-      @Describe(value = "Their names.", example = "[ api-7c9d8-x2x4z ]")
-          @Targets
-          @Bounds(min = "1", max = "20")
-          List<String> pods,
+      @SameAs(QuarantinePods.Input.class) String namespace,
+      @SameAs(QuarantinePods.Input.class) List<String> pods,
       @Describe(value = "The incident, by which they are labelled.", example = "INC-1234")
           @Targets
           @Bounds(pattern = QuarantinePods.INCIDENT)

@@ -2,11 +2,11 @@ package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Variant;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,10 +48,7 @@ public final class RolloutStatus {
   }
 
   public record Input(
-      @Describe(value = "The kind of workload.", example = "Deployment")
-          @Constant
-          @Bounds(max = "63")
-          String kind,
+      @SameAs(Scale.Input.class) String kind,
       @Describe(value = "Its namespace.", example = "shop") @Bounds(pattern = Patterns.DNS_LABEL)
           String namespace,
       @Describe(value = "Its name.", example = "api") @Bounds(pattern = Patterns.NAME) String name,
@@ -78,8 +75,7 @@ public final class RolloutStatus {
               example = "2 of 3 pods are of the present template")
           @Bounds(max = "512")
           String because,
-      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
-          String uid,
+      @SameAs(Rollout.Output.class) String uid,
       @Describe(value = "Its generation.", example = "17") long generation,
       @Describe(value = "Of a Deployment, its revision; else 0.", example = "12") long revision,
       @Describe(value = "Pods that it wants.", example = "3") long desired,

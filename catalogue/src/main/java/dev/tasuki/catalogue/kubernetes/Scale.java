@@ -5,12 +5,11 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,12 +79,8 @@ public final class Scale {
           @Constant
           @Bounds(max = "63")
           String kind,
-      @Describe(value = "Its namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
-      @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
-          String name,
+      @SameAs(Rollout.Input.class) String namespace,
+      @SameAs(Rollout.Input.class) String name,
       @Describe(value = "Replicas it shall have.", example = "4") @Bounds(min = "0", max = "1000")
           long replicas,
       @Describe(value = "Replicas it has to have before; -1 for any.", example = "3")
@@ -110,10 +105,7 @@ public final class Scale {
               example = "HorizontalPodAutoscaler/api")
           @Bounds(max = "320")
           String scaledBy,
-      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
-          String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
-      @Describe(value = "Its version after it.", example = "184467") @Bounds(max = "64")
-          String resourceVersion) {}
+      @SameAs(Rollout.Output.class) String uid,
+      @SameAs(Rollout.Output.class) String resourceVersionBefore,
+      @SameAs(Rollout.Output.class) String resourceVersion) {}
 }

@@ -2,7 +2,6 @@ package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
-import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Patterns;
@@ -10,6 +9,7 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
@@ -64,16 +64,9 @@ public final class SetResources {
   }
 
   public record Input(
-      @Describe(value = "The kind of workload.", example = "Deployment")
-          @Constant
-          @Bounds(max = "63")
-          String kind,
-      @Describe(value = "Its namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
-      @Describe(value = "Its name.", example = "api") @Targets @Bounds(pattern = Patterns.NAME)
-          String name,
+      @SameAs(Scale.Input.class) String kind,
+      @SameAs(Rollout.Input.class) String namespace,
+      @SameAs(Rollout.Input.class) String name,
       @Describe(value = "Name of the container.", example = "api")
           @Targets
           @Bounds(pattern = Patterns.DNS_LABEL)
@@ -123,13 +116,11 @@ public final class SetResources {
       @Describe(value = "What it might use before; `none` for no limit.", example = "1")
           @Bounds(max = "32")
           String cpuLimitBefore,
-      @Describe(value = "UID of the workload.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
-          String uid,
+      @SameAs(Rollout.Output.class) String uid,
       @Describe(
               value = "Its version before the change; in place it is not changed.",
               example = "184460")
           @Bounds(max = "64")
           String resourceVersionBefore,
-      @Describe(value = "Its version after it.", example = "184467") @Bounds(max = "64")
-          String resourceVersion) {}
+      @SameAs(Rollout.Output.class) String resourceVersion) {}
 }

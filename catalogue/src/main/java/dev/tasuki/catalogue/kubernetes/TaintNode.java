@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
@@ -48,10 +49,7 @@ public final class TaintNode {
   private TaintNode() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node,
+      @SameAs(CordonNode.Input.class) String node,
       @Describe(value = "Key of the taint.", example = "node.kubernetes.io/out-of-service")
           @Targets
           @Bounds(pattern = "([a-z0-9][-a-z0-9.]{0,250}/)?[A-Za-z0-9][-A-Za-z0-9_.]{0,62}")

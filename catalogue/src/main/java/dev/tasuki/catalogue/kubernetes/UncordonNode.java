@@ -1,12 +1,10 @@
 package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 
 /**
  * {@code kubernetes.uncordon}: takes back the cordon of this run, and nobody else's. A node that is
@@ -30,17 +28,9 @@ public final class UncordonNode {
   private UncordonNode() {}
 
   /** Which node. */
-  public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node) {}
+  public record Input(@SameAs(CordonNode.Input.class) String node) {}
 
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
-      @Describe(
-              value = "Why nothing was changed; empty if something was.",
-              example = "the node is gone")
-          @Bounds(max = "512")
-          String because) {}
+      @SameAs(UntaintNode.Output.class) String because) {}
 }

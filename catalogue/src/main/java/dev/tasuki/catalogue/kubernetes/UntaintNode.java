@@ -6,10 +6,9 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Patterns;
-import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 
 /**
  * {@code kubernetes.untaint-node}: removes the taint of this run, and nobody else's. A node that is
@@ -32,18 +31,9 @@ public final class UntaintNode {
   private UntaintNode() {}
 
   public record Input(
-      @Describe(value = "Name of the node.", example = Patterns.NODE_EXAMPLE)
-          @Targets
-          @Bounds(pattern = Patterns.NAME)
-          String node,
-      @Describe(value = "Key of the taint.", example = "node.kubernetes.io/out-of-service")
-          @Targets
-          @Bounds(pattern = "([a-z0-9][-a-z0-9.]{0,250}/)?[A-Za-z0-9][-A-Za-z0-9_.]{0,62}")
-          String key,
-      @Describe(value = "Its value; empty for none.", example = "nodeshutdown")
-          @Preset("")
-          @Bounds(pattern = "([A-Za-z0-9][-A-Za-z0-9_.]{0,62})?")
-          String value,
+      @SameAs(CordonNode.Input.class) String node,
+      @SameAs(TaintNode.Input.class) String key,
+      @SameAs(TaintNode.Input.class) String value,
       @Describe(
               value = "The effect of the taint: `NoSchedule`, `PreferNoSchedule` or `NoExecute`.",
               example = "NoExecute")
@@ -61,8 +51,6 @@ public final class UntaintNode {
       @Describe(value = "UID of the node; empty if it is gone.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
-      @Describe(value = "Its version after it.", example = "184467") @Bounds(max = "64")
-          String resourceVersion) {}
+      @SameAs(TaintNode.Output.class) String resourceVersionBefore,
+      @SameAs(TaintNode.Output.class) String resourceVersion) {}
 }

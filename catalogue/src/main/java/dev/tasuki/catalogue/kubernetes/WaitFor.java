@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
@@ -37,12 +38,7 @@ public final class WaitFor {
   private WaitFor() {}
 
   public record Input(
-      @Describe(
-              value = "The kind of object; that of a custom resource together with `apiVersion`.",
-              example = "Node")
-          @Constant
-          @Bounds(pattern = Patterns.KIND)
-          String kind,
+      @SameAs(ListObjects.Input.class) String kind,
       @Describe(
               value =
                   "Group and version of a custom resource; left out for the kinds that Tasuki knows.",

@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
@@ -51,10 +51,7 @@ public final class CheckMesh {
           @Constant
           @Bounds(pattern = Patterns.LISTED)
           String image,
-      @Describe(value = "Namespace of the Job.", example = "ops")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(RunJob.Input.class) String namespace,
       @Describe(value = "Service account whose token the Job has.", example = "mesh-reader")
           @Bounds(pattern = Patterns.NAME)
           String serviceAccount,
@@ -83,9 +80,7 @@ public final class CheckMesh {
               example = "Error: unable to connect to the API server")
           @Bounds(max = "16384")
           String text,
-      @Describe(value = "Name of the Job.", example = "tasuki-1f0b7a4e9e6a0e4f0e9c0e2f4f6d1f1c11-1")
-          @Bounds(max = "63")
-          String job) {
+      @SameAs(RunJob.Output.class) String job) {
     public Output {
       findings = List.copyOf(findings);
     }
