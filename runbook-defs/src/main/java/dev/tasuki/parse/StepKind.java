@@ -2,6 +2,7 @@ package dev.tasuki.parse;
 
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Step;
+import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Entry;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +43,22 @@ public enum StepKind {
   /** One sentence. */
   public String meaning() {
     return meaning;
+  }
+
+  Optional<Step> read(StepParser steps, Step.Head head, MappingReader reader) {
+    return switch (this) {
+      case ACTION -> new ActionParser(steps).action(head, reader);
+      case RUN -> new RunParser(steps).run(head, reader);
+      case GROUP -> Optional.of(new GroupParser(steps).group(head, reader));
+      case LOOP -> new GroupParser(steps).loop(head, reader);
+      case PARALLEL -> Optional.of(new GroupParser(steps).parallel(head, reader));
+      case CHOOSE -> Optional.of(new ChooseParser(steps).choose(head, reader));
+      case ASK -> new AskParser(steps.file).ask(head, reader);
+      case WAIT -> new FlowParser(steps.file).pause(head, reader);
+      case SET -> Optional.of(new FlowParser(steps.file).set(head, reader));
+      case ASSERT -> new FlowParser(steps.file).assertion(head, reader);
+      case FINISH -> new FlowParser(steps.file).finish(head, reader);
+    };
   }
 
   /** Whether a guard may have it. */

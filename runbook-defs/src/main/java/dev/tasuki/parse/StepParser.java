@@ -55,20 +55,7 @@ final class StepParser {
     StepKind kind = StepKind.of(kinds.getFirst(), node.entries()).orElseThrow();
     String name = id.map(Scalar::text).orElseGet(() -> file.nextName(kind.word()));
     Step.Head head = head(reader, kind, name, id.isPresent());
-    Optional<Step> step =
-        switch (kind) {
-          case ACTION -> new ActionParser(this).action(head, reader);
-          case RUN -> new RunParser(this).run(head, reader);
-          case GROUP -> Optional.of(new GroupParser(this).group(head, reader));
-          case LOOP -> new GroupParser(this).loop(head, reader);
-          case PARALLEL -> Optional.of(new GroupParser(this).parallel(head, reader));
-          case CHOOSE -> Optional.of(new ChooseParser(this).choose(head, reader));
-          case ASK -> new AskParser(file).ask(head, reader);
-          case WAIT -> new FlowParser(file).pause(head, reader);
-          case SET -> Optional.of(new FlowParser(file).set(head, reader));
-          case ASSERT -> new FlowParser(file).assertion(head, reader);
-          case FINISH -> new FlowParser(file).finish(head, reader);
-        };
+    Optional<Step> step = kind.read(this, head, reader);
     if (file.kind == FileKind.GUARD) {
       notInGuards(reader, kind, kinds.getFirst());
     }

@@ -7,7 +7,6 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
@@ -326,12 +325,6 @@ final class World extends Seen<World> {
 
   String refusal(CommandRecord command) {
     return refusal(Letter.of(command));
-  }
-
-  void fitsNot(CommandRecord command, String why) {
-    assertThatThrownBy(() -> machine.now().checkInputs(command, StandardCatalogue.get()))
-        .isInstanceOf(RunbookException.class)
-        .hasMessageContaining(why);
   }
 
   World send(CommandRecord command) {

@@ -31,13 +31,14 @@ public final class Attempts {
     this.results = new ActionResults(run);
     this.resets = new Resets(run, gates, locks);
     this.lost = new LostAttempts(run, actions, results, resets);
-    Setbacks setbacks = new Setbacks(run, gates, actions, lost, resets, standstills);
+    FailedAttempts failedAttempts =
+        new FailedAttempts(run, gates, actions, lost, resets, standstills);
     Receivers on = run.receivers;
     on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
-    on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, setbacks::failed);
+    on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
-    on.timer(Purpose.BACKOFF, setbacks::rested);
-    on.timer(Purpose.BETWEEN_TRIES, setbacks::rested);
+    on.timer(Purpose.BACKOFF, failedAttempts::rested);
+    on.timer(Purpose.BETWEEN_TRIES, failedAttempts::rested);
     on.timer(Purpose.SETTLE, lost::settled);
     on.call(Purpose.PROBE, ProbeAnswer.class, lost::probed, lost::probeFailed);
     on.call(Purpose.OWN_PROBE, ActionAnswer.class, lost::ownProbed, lost::probeFailed);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What follows when an attempt fails or is lost: backing off, settling, asking anew, failing. */
-final class Setbacks {
+final class FailedAttempts {
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
   private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
@@ -29,7 +29,7 @@ final class Setbacks {
   private final Resets resets;
   private final Standstills standstills;
 
-  Setbacks(
+  FailedAttempts(
       Run run,
       Gatekeeper gates,
       Actions actions,
