@@ -18,6 +18,7 @@
     <module>runbook-defs</module>
     <module>protocol</module>
     <module>workflows</module>
+    <module>aws-services</module>
     <module>activities</module>
     <module>worker</module>
     <module>starter</module>
@@ -36,6 +37,7 @@
     <micronaut.version>4.10.17</micronaut.version>
     <temporal.version>1.38.0</temporal.version>
     <aws.version>2.40.2</aws.version>
+    <jmespath.version>0.6.0</jmespath.version>
     <fabric8.version>7.8.0</fabric8.version>
     <slack.version>1.48.0</slack.version>
     <cel.version>0.14.0</cel.version>

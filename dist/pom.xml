@@ -27,6 +27,18 @@
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>aws-services</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- For "tasuki test"; optional in the sandbox. -->
       <groupId>io.temporal</groupId>
       <artifactId>temporal-testing</artifactId>

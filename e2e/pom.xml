@@ -44,6 +44,12 @@
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.tasuki</groupId>
+          <artifactId>aws-services</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- Only for ArchitectureTest. -->

@@ -60,6 +60,29 @@ public final class AuditIds {
     }
   }
 
+  /**
+   * The target answered the change that this thread sent.
+   *
+   * @param id that the target gave the request; empty if it gave none
+   * @param no whether it says that it did not do it
+   */
+  public static void named(String id, boolean no) {
+    AuditIds announcer = ANNOUNCED.get();
+    if (announcer != null && !id.isEmpty()) {
+      announcer.add(id);
+    }
+    if (no) {
+      refused();
+    }
+    ANNOUNCED.remove();
+  }
+
+  private synchronized void add(String id) {
+    if (sent.size() < MOST) {
+      sent.add(id);
+    }
+  }
+
   private synchronized void note(String id, boolean no) {
     if (no) {
       refused.add(id);

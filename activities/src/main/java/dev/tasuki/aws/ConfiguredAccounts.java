@@ -1,5 +1,11 @@
 package dev.tasuki.aws;
 
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.aws.call.AwsAccess;
+import dev.tasuki.aws.call.AwsAccess.AwsGrant;
+import dev.tasuki.aws.call.AwsAccess.RequestPurpose;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.problem.RunbookError;
@@ -26,15 +32,13 @@ import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
-import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sts.StsClient;
 
 /**
  * Clients made when first asked for. They repeat nothing on their own, and no request takes longer
  * than the contracts say.
  */
-public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
+public final class ConfiguredAccounts implements AwsAccess, AutoCloseable {
   private static final Duration REQUEST = Duration.ofSeconds(5);
   private static final Duration CONNECT = Duration.ofSeconds(3);
 
@@ -42,8 +46,6 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
   private final Function<SecretReference, String> secrets;
   private final SdkHttpClient http =
       ApacheHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(REQUEST).build();
-  private final Map<Place, AutoScalingClient> autoScaling = new ConcurrentHashMap<>();
-  private final Map<Place, Ec2Client> ec2 = new ConcurrentHashMap<>();
 
   private final Map<Place, StsClient> sts = new ConcurrentHashMap<>();
   private final RoleSessions sessions;
@@ -80,25 +82,17 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
   }
 
   @Override
-  public AutoScalingClient autoScaling(Target target) {
+  public AwsGrant grant(Attempt attempt, AwsCall call, RequestPurpose purpose, AwsCalls reads) {
+    Target target =
+        call.account().isEmpty()
+            ? attempt.call().target()
+            : new Target(call.account(), "account", call.account(), "", "", "");
     Account account = of(target);
-    return autoScaling.computeIfAbsent(
-        place(target, account),
-        place ->
-            configured(AutoScalingClient.builder(), Optional.of(account), place.region())
-                .httpClient(http)
-                .build());
-  }
-
-  @Override
-  public Ec2Client ec2(Target target) {
-    Account account = of(target);
-    return ec2.computeIfAbsent(
-        place(target, account),
-        place ->
-            configured(Ec2Client.builder(), Optional.of(account), place.region())
-                .httpClient(http)
-                .build());
+    return new AwsGrant(
+        account.name(),
+        call.region().isEmpty() ? region(target) : call.region(),
+        account.endpoint().map(URI::create),
+        credentials(account).resolveCredentials());
   }
 
   Optional<Account> find(String account) {
@@ -163,7 +157,6 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
                 .apiCallTimeout(REQUEST)
                 .apiCallAttemptTimeout(REQUEST)
                 .retryStrategy(AwsRetryStrategy.doNotRetry())
-                .addExecutionInterceptor(new RefusedChanges())
                 .build());
     account
         .flatMap(Account::endpoint)
@@ -183,8 +176,6 @@ public final class ConfiguredAccounts implements AwsClients, AutoCloseable {
 
   @Override
   public void close() {
-    autoScaling.values().forEach(AutoScalingClient::close);
-    ec2.values().forEach(Ec2Client::close);
     http.close();
   }
 }

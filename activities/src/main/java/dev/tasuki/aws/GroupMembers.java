@@ -1,18 +1,19 @@
 package dev.tasuki.aws;
 
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.aws.call.AwsCalls;
+import dev.tasuki.aws.call.AwsError;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import software.amazon.awssdk.services.autoscaling.model.AutoScalingInstanceDetails;
-import software.amazon.awssdk.services.ec2.model.Ec2Exception;
-import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Looks up instances: in which group they are, and whether they run at all. */
 final class GroupMembers {
-  private final AwsClients clients;
+  private final AwsCalls aws;
 
-  GroupMembers(AwsClients clients) {
-    this.clients = clients;
+  GroupMembers(AwsCalls aws) {
+    this.aws = aws;
   }
 
   /**
@@ -28,36 +29,39 @@ final class GroupMembers {
   }
 
   /** Empty if the instance is in no group (any more). */
-  Optional<Member> find(ActionCall call, String instanceId) {
-    List<AutoScalingInstanceDetails> found =
-        clients
-            .autoScaling(call.target())
-            .describeAutoScalingInstances(request -> request.instanceIds(instanceId))
-            .autoScalingInstances();
-    return found.stream()
-        .filter(details -> instanceId.equals(details.instanceId()))
+  Optional<Member> find(Attempt attempt, String instanceId) {
+    return aws
+        .read(
+            attempt,
+            AwsCall.of(
+                "autoscaling",
+                "DescribeAutoScalingInstances",
+                Map.of("instanceIds", List.of(instanceId))))
+        .items("autoScalingInstances")
+        .stream()
+        .filter(details -> instanceId.equals(details.text("instanceId")))
         .map(
             details ->
-                new Member(instanceId, details.autoScalingGroupName(), details.lifecycleState()))
+                new Member(
+                    instanceId,
+                    details.text("autoScalingGroupName"),
+                    details.text("lifecycleState")))
         .findFirst();
   }
 
   /** Whether EC2 no longer runs it: shutting down, terminated, or forgotten. */
-  boolean ended(ActionCall call, String instanceId) {
+  boolean ended(Attempt attempt, String instanceId) {
     try {
-      return clients
-          .ec2(call.target())
-          .describeInstances(request -> request.instanceIds(instanceId))
-          .reservations()
+      return aws
+          .read(
+              attempt,
+              AwsCall.of("ec2", "DescribeInstances", Map.of("instanceIds", List.of(instanceId))))
+          .items("reservations.instances")
           .stream()
-          .flatMap(reservation -> reservation.instances().stream())
-          .allMatch(
-              instance ->
-                  instance.state().name() == InstanceStateName.SHUTTING_DOWN
-                      || instance.state().name() == InstanceStateName.TERMINATED);
-    } catch (Ec2Exception e) {
-      if (e.awsErrorDetails() != null
-          && "InvalidInstanceID.NotFound".equals(e.awsErrorDetails().errorCode())) {
+          .map(instance -> instance.text("state.name"))
+          .allMatch(List.of("shutting-down", "terminated")::contains);
+    } catch (AwsError e) {
+      if (e.is("InvalidInstanceID.NotFound")) {
         return true;
       }
       throw e;

@@ -7,6 +7,8 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.aws.GroupMembers.Member;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.ReplaceInstance;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Input;
@@ -24,17 +26,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import software.amazon.awssdk.services.autoscaling.model.Activity;
 
 /** Has an Auto Scaling group replace the instance behind a node. */
 public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
-  private final AwsClients accounts;
+  private final AwsCalls aws;
   private final GroupMembers members;
   private final Nodes nodes;
 
-  public ReplaceInstanceHand(AwsClients accounts, KubernetesClients clusters) {
-    this.accounts = accounts;
-    this.members = new GroupMembers(accounts);
+  public ReplaceInstanceHand(AwsCalls aws, KubernetesClients clusters) {
+    this.aws = aws;
+    this.members = new GroupMembers(aws);
     this.nodes = new Nodes(clusters);
   }
 
@@ -46,7 +47,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Node node = nodes.get(attempt.call(), input.node());
-    Member member = member(attempt.call(), instanceOf(node));
+    Member member = member(attempt, instanceOf(node));
     if (member.leaving()) {
       return Prepared.nothing(
           facts(node, member),
@@ -57,14 +58,15 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
           false);
     }
     return Prepared.change(
-        facts(node, member),
-        List.of(
-            "terminates instance %s of group %s, which %s"
-                .formatted(
-                    member.instanceId(),
-                    member.group(),
-                    input.decrement() ? "then wants one less" : "starts another one")),
-        () -> terminate(input, member, attempt));
+            facts(node, member),
+            List.of(
+                "terminates instance %s of group %s, which %s"
+                    .formatted(
+                        member.instanceId(),
+                        member.group(),
+                        input.decrement() ? "then wants one less" : "starts another one")),
+            () -> terminate(input, member, attempt))
+        .rehearsedBy(() -> aws.rehearse(attempt, termination(input, member)));
   }
 
   private Output terminate(Input input, Member member, Attempt attempt) {
@@ -76,19 +78,20 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
             member.group(),
             "line",
             "terminates instance %s of group %s".formatted(member.instanceId(), member.group())));
-    attempt.fence();
-    Activity activity =
-        accounts
-            .autoScaling(attempt.call().target())
-            .terminateInstanceInAutoScalingGroup(
-                request ->
-                    request
-                        .instanceId(member.instanceId())
-                        .shouldDecrementDesiredCapacity(input.decrement()))
-            .activity();
-    String activityId =
-        activity == null || activity.activityId() == null ? "" : activity.activityId();
+    String activityId = aws.change(attempt, termination(input, member)).text("activity.activityId");
     return new Output(true, member.instanceId(), member.group(), activityId);
+  }
+
+  private AwsCall termination(Input input, Member member) {
+    return AwsCall.of(
+            "autoscaling",
+            "TerminateInstanceInAutoScalingGroup",
+            Map.of(
+                "instanceId",
+                member.instanceId(),
+                "shouldDecrementDesiredCapacity",
+                input.decrement()))
+        .within(contract().timing().request());
   }
 
   private static SortedMap<String, Object> facts(Node node, Member member) {
@@ -120,7 +123,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
               .formatted(input.node()));
     }
     String instanceId = known.get();
-    Optional<Member> member = members.find(call, instanceId);
+    Optional<Member> member = members.find(lost, instanceId);
     if (member.isPresent()) {
       return member.get().leaving()
           ? happened(instanceId, member.get().group())
@@ -128,7 +131,7 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
               "instance %s is %s in group %s"
                   .formatted(instanceId, member.get().lifecycle(), member.get().group()));
     }
-    return members.ended(call, instanceId)
+    return members.ended(lost, instanceId)
         ? happened(instanceId, remembered(call, ReplaceInstance.GROUP).orElse(""))
         : new ProbeAnswer.CannotTell(
             "instance %s is in no Auto Scaling group and still runs".formatted(instanceId));
@@ -160,9 +163,10 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
     return instanceId;
   }
 
-  private Member member(ActionCall call, String instanceId) {
+  private Member member(Attempt attempt, String instanceId) {
+    ActionCall call = attempt.call();
     return members
-        .find(call, instanceId)
+        .find(attempt, instanceId)
         .orElseThrow(
             () ->
                 new RunbookException(

@@ -7,8 +7,9 @@ import dev.tasuki.argocd.ResumeAutosyncHand;
 import dev.tasuki.argocd.RollBackApplicationHand;
 import dev.tasuki.argocd.SyncApplicationHand;
 import dev.tasuki.argocd.TerminateOperationHand;
-import dev.tasuki.aws.AwsClients;
 import dev.tasuki.aws.ReplaceInstanceHand;
+import dev.tasuki.aws.call.AwsCalls;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.certmanager.RenewCertificateHand;
 import dev.tasuki.helm.HelmHistoryHand;
 import dev.tasuki.helm.HelmRollbackHand;
@@ -74,7 +75,7 @@ public final class ShippedHands {
       KubernetesClients clusters,
       PodWorks works,
       Uploads uploads,
-      AwsClients accounts,
+      AwsCalls aws,
       Optional<PostMessageHand> slack,
       Systems systems) {
     InstantSource clock = InstantSource.system();
@@ -107,7 +108,7 @@ public final class ShippedHands {
             new QuarantinePodsHand(clusters),
             new ReleasePodsHand(clusters),
             new RenewCertificateHand(clusters, clock),
-            new ReplaceInstanceHand(accounts, clusters),
+            new ReplaceInstanceHand(aws, clusters),
             new ResumeAutosyncHand(clusters),
             new RollBackApplicationHand(clusters, clock),
             new RolloutHand(clusters),
@@ -129,7 +130,7 @@ public final class ShippedHands {
 
   /** The hands where nothing but clusters is configured. */
   public static HandList on(KubernetesClients clusters, PodWorks works, Uploads uploads) {
-    return on(clusters, works, uploads, AwsClients.NONE, Optional.empty(), Systems.NONE);
+    return on(clusters, works, uploads, SdkCalls.NONE, Optional.empty(), Systems.NONE);
   }
 
   /** The hands with no system to work on, to see which there are. */

@@ -26,7 +26,6 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.services.autoscaling.model.AutoScalingException;
 
 class FailureMapperTest {
   private static final FailureMapper.Progress READ =
@@ -188,7 +187,7 @@ class FailureMapperTest {
   }
 
   private static AwsServiceException aws(int status, String code, String message) {
-    return AutoScalingException.builder()
+    return AwsServiceException.builder()
         .statusCode(status)
         .awsErrorDetails(AwsErrorDetails.builder().errorCode(code).errorMessage(message).build())
         .build();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
@@ -18,6 +20,25 @@ class AwsFailuresTest {
                     AwsErrorDetails.builder().errorCode(code).errorMessage("Wait.").build())
                 .build())
         .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400,ResourceNotFoundException,TARGET_NOT_FOUND",
+    "400,AWS.SimpleQueueService.NonExistentQueue,TARGET_NOT_FOUND",
+    "503,RequestLimitExceeded,TARGET_THROTTLED",
+    "400,AccessDeniedException,TARGET_DENIED",
+    "400,StandInDoesNotPlay,TARGET_INVALID",
+    "200,InternalError,OUTCOME_UNKNOWN",
+    "400,InternalServiceError,OUTCOME_UNKNOWN",
+    "408,'',OUTCOME_UNKNOWN"
+  })
+  void theCodeDecidesBeforeTheStatus(int status, String code, RunbookError expected) {
+    assertThat(
+            read(status, code) instanceof TargetFailure.Refused refused
+                ? refused.code()
+                : RunbookError.OUTCOME_UNKNOWN)
+        .isEqualTo(expected);
   }
 
   @Test

@@ -3,12 +3,18 @@ package dev.tasuki.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Calls;
 import dev.tasuki.activity.Doorman;
 import dev.tasuki.activity.FailureReader;
 import dev.tasuki.activity.NetworkFailures;
+import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.aws.sdk.SdkCalls;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,23 +35,30 @@ class AwsSendsOnceTest {
         .findFirst();
   }
 
-  private static Throwable terminate(ConfiguredAccounts accounts) {
+  private static Throwable terminate(SdkCalls aws) {
     return catchThrowable(
         () ->
-            accounts
-                .autoScaling(Calls.CLUSTER)
-                .terminateInstanceInAutoScalingGroup(
-                    request -> request.instanceId("i-1").shouldDecrementDesiredCapacity(false)));
+            aws.change(
+                attempt(),
+                AwsCall.of(
+                        "autoscaling",
+                        "TerminateInstanceInAutoScalingGroup",
+                        Map.of("instanceId", "i-1", "shouldDecrementDesiredCapacity", false))
+                    .within(Duration.ofSeconds(3))));
+  }
+
+  private static Attempt attempt() {
+    return new RecordingAttempt(Calls.of("node", "n1"));
   }
 
   @ParameterizedTest
   @EnumSource
   void aTerminationIsSentOnce(Doorman.Manner manner) throws IOException {
     try (Doorman server = new Doorman(manner, GROUPS, request -> request.contains("Terminate"));
-        ConfiguredAccounts accounts = FakeAws.clients(server.url())) {
+        SdkCalls aws = QueuedAws.calls(server.url())) {
       // A connection that is open already is where clients like to try once more.
-      assertThat(accounts.autoScaling(Calls.CLUSTER).describeAutoScalingInstances()).isNotNull();
-      Throwable thrown = terminate(accounts);
+      aws.read(attempt(), AwsCall.of("autoscaling", "DescribeAutoScalingInstances", Map.of()));
+      Throwable thrown = terminate(aws);
       assertThat(server.changes()).isEqualTo(1);
       assertThat(read(thrown)).containsInstanceOf(TargetFailure.Unanswered.class);
     }
@@ -53,8 +66,8 @@ class AwsSendsOnceTest {
 
   @Test
   void whereNothingListensNothingWasSent() {
-    try (ConfiguredAccounts accounts = FakeAws.clients(Doorman.nobody())) {
-      assertThat(read(terminate(accounts))).containsInstanceOf(TargetFailure.Unsent.class);
+    try (SdkCalls aws = QueuedAws.calls(Doorman.nobody())) {
+      assertThat(read(terminate(aws))).containsInstanceOf(TargetFailure.Unsent.class);
     }
   }
 }

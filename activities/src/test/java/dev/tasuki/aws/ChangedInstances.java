@@ -8,6 +8,7 @@ import dev.tasuki.activity.ChangedTarget;
 import dev.tasuki.activity.ChangedTarget.Scene;
 import dev.tasuki.activity.ChangedTarget.Then;
 import dev.tasuki.activity.Hand;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.kubernetes.access.OneNodeCluster;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
@@ -107,16 +108,16 @@ public final class ChangedInstances {
             () -> {
               OneNodeCluster cluster = new OneNodeCluster("n1", place(INSTANCE));
               FakeAws aws = new FakeAws();
-              ConfiguredAccounts accounts = aws.clients();
-              Hand<?, ?> hand = new ReplaceInstanceHand(accounts, cluster);
-              return new InstanceScene(cluster, aws, accounts, hand, change);
+              SdkCalls calls = aws.calls();
+              Hand<?, ?> hand = new ReplaceInstanceHand(calls, cluster);
+              return new InstanceScene(cluster, aws, calls, hand, change);
             }));
   }
 
   private record InstanceScene(
       OneNodeCluster cluster,
       FakeAws aws,
-      ConfiguredAccounts accounts,
+      SdkCalls calls,
       Hand<?, ?> hand,
       BiConsumer<OneNodeCluster, FakeAws> changing)
       implements Scene {
@@ -137,7 +138,7 @@ public final class ChangedInstances {
 
     @Override
     public void close() {
-      accounts.close();
+      calls.close();
       aws.close();
       cluster.close();
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activity.LoopbackServer;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import java.io.IOException;
@@ -33,8 +34,8 @@ final class FakeAws implements AutoCloseable {
     server = new LoopbackServer(this::serve);
   }
 
-  ConfiguredAccounts clients() {
-    return clients(server.url());
+  SdkCalls calls() {
+    return QueuedAws.calls(server.url());
   }
 
   /** Clients of one account, at this place. */

@@ -8,6 +8,8 @@ import dev.tasuki.activity.Hand;
 import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.aws.call.AwsError;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Input;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Output;
 import dev.tasuki.kubernetes.access.OneNodeCluster;
@@ -18,14 +20,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.autoscaling.model.AutoScalingException;
 
 class ReplaceInstanceHandTest {
   private static final String INSTANCE = "i-0123456789abcdef0";
   private static final Input N1 = new Input("n1", false);
 
   private FakeAws aws;
-  private ConfiguredAccounts accounts;
+  private SdkCalls calls;
   private OneNodeCluster cluster;
   private ReplaceInstanceHand hand;
   private final ActionCall call = Calls.of("node", "n1");
@@ -34,14 +35,14 @@ class ReplaceInstanceHandTest {
   @BeforeEach
   void start() throws IOException {
     aws = new FakeAws();
-    accounts = aws.clients();
+    calls = aws.calls();
     cluster = new OneNodeCluster("n1", "aws:///eu-west-1a/" + INSTANCE);
-    hand = new ReplaceInstanceHand(accounts, cluster);
+    hand = new ReplaceInstanceHand(calls, cluster);
   }
 
   @AfterEach
   void stop() {
-    accounts.close();
+    calls.close();
     aws.close();
     cluster.close();
   }
@@ -92,7 +93,7 @@ class ReplaceInstanceHandTest {
   void anUnansweredTerminationIsNotRepeatedByTheClient() {
     aws.terminateAnswers(500);
 
-    assertThatThrownBy(() -> hand.act(N1, attempt)).isInstanceOf(AutoScalingException.class);
+    assertThatThrownBy(() -> hand.act(N1, attempt)).isInstanceOf(AwsError.class);
     assertThat(aws.asked("TerminateInstanceInAutoScalingGroup")).hasSize(1);
   }
 

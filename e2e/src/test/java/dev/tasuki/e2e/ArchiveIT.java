@@ -73,6 +73,8 @@ final class ArchiveIT {
       String list = Files.readString(installed.resolve("lib/" + module + ".classpath"));
       taken.addAll(List.of(list.strip().split(":")));
     }
+    Path services = SharedSandbox.home().resolve("aws-services/target/aws-services.classpath");
+    taken.addAll(List.of(Files.readString(services).strip().split(":")));
     try (Stream<Path> files = Files.list(installed.resolve("lib"))) {
       assertThat(files.map(file -> "lib/" + file.getFileName()).filter(f -> f.endsWith(".jar")))
           .as("applications want different versions of a jar? Name one in the dependencyManagement")

@@ -7,6 +7,7 @@ import dev.tasuki.aws.AwsFailures;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
 import dev.tasuki.aws.PresignedUploads;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
@@ -75,6 +76,12 @@ final class HandsFactory {
   }
 
   @Singleton
+  @Bean(preDestroy = "close")
+  SdkCalls aws(ConfiguredAccounts accounts) {
+    return new SdkCalls(accounts);
+  }
+
+  @Singleton
   Credentials credentials(
       TasukiConfiguration configuration, Verifier verifier, WorkflowClient client) {
     GatePolicies policies = new GatePolicies(configuration);
@@ -107,6 +114,7 @@ final class HandsFactory {
       Secrets secrets,
       ConfiguredClusters clusters,
       ConfiguredAccounts accounts,
+      SdkCalls aws,
       WorkflowClient client,
       Credentials credentials,
       SwitchWatch switches,
@@ -154,7 +162,7 @@ final class HandsFactory {
     }
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
     return new HandsActivity(
-        ShippedHands.on(clusters, works, uploads, accounts, posting, systems).with(more.hands()),
+        ShippedHands.on(clusters, works, uploads, aws, posting, systems).with(more.hands()),
         engine,
         credentials,
         switches,

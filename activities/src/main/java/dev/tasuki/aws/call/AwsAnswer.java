@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * leads through structures and through all items of lists.
  *
  * @param fields named as in the SDK for Java; what AWS left out is absent. Numbers are {@code Long}
- *     or {@code Double}, times ISO-8601 text, bytes their text if they are UTF-8 and else Base64
+ *     or {@code Double}, times ISO-8601 text, bytes Base64 text
  * @param requestId as CloudTrail has it; empty if AWS gave none
  */
 public record AwsAnswer(SortedMap<String, Object> fields, String requestId) {

@@ -10,6 +10,14 @@ public interface AwsCalls {
   /** Sends a request that changes nothing, as the identity that reads. Of a list it is one page. */
   AwsAnswer read(Attempt attempt, AwsCall call);
 
+  /** Reads page after page. The answer's {@code truncated} says whether there may be more. */
+  default AwsAnswer readAll(Attempt attempt, AwsCall call, int mostItems) {
+    return JoinedPages.read(call, mostItems, () -> true, page -> read(attempt, page));
+  }
+
+  /** Stops what this attempt began. It is not fenced, since a cancelled attempt passes no fence. */
+  AwsAnswer stop(Attempt attempt, AwsCall call);
+
   /**
    * Checks the limits, fences, and sends a change once, as the identity that changes. The hand does
    * not fence. A client token that is not given is made of the step and the request.

@@ -34,6 +34,15 @@ public final class AwsError extends RuntimeException {
     return requestId;
   }
 
+  /** The same, whose message does not quote these secrets. */
+  public AwsError without(List<String> secrets) {
+    String message = String.valueOf(getMessage());
+    for (String secret : secrets) {
+      message = message.replace(secret, "***");
+    }
+    return new AwsError(status, code, message, requestId);
+  }
+
   /** Whether it has one of these codes. */
   public boolean is(String... codes) {
     return List.of(codes).contains(code);
