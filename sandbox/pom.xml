@@ -40,6 +40,11 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- Two protocols of the AWS stand-in. -->
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-cbor</artifactId>
+    </dependency>
+    <dependency>
       <!-- JSON patches and differences, for the Kubernetes stand-in. -->
       <groupId>io.fabric8</groupId>
       <artifactId>zjsonpatch</artifactId>

@@ -27,6 +27,12 @@ final class UpCommand extends TerminalCommand {
       description = "host:port of Temporal, instead of what the file says.")
   @Nullable String temporal;
 
+  @Option(
+      names = "--aws",
+      paramLabel = "FILE",
+      description = "A scenario of answers and faults for the stand-in of AWS.")
+  @Nullable Path aws;
+
   @Mixin ClusterOption cluster = new ClusterOption();
 
   @Override
@@ -37,7 +43,13 @@ final class UpCommand extends TerminalCommand {
       }
       List<String> up = new ArrayList<>(List.of("up"));
       up.addAll(cluster.arguments(this));
+      if (aws != null) {
+        up.addAll(List.of("--aws", aws.toString()));
+      }
       return Demonstration.run(up, terminal());
+    }
+    if (aws != null) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("up.aws"));
     }
     SortedMap<String, String> more = new TreeMap<>();
     if (temporal != null) {

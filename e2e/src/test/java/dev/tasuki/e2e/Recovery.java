@@ -281,7 +281,7 @@ public record Recovery(
         .hold(
             request ->
                 request.action().equals("TerminateInstanceInAutoScalingGroup")
-                    && request.parameters().containsValue(instance),
+                    && request.parameters().path("InstanceId").asText().equals(instance),
             moment);
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.sandbox;
 import dev.tasuki.installation.Installation;
 import dev.tasuki.message.Messages;
 import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
@@ -70,12 +71,9 @@ public final class Sandbox implements AutoCloseable {
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
       this.temporal = done(server);
       this.moto = done(amazon);
-      this.aws =
-          part(
-              AwsStandIn.start(
-                  options.ports().aws(),
-                  URI.create("http://127.0.0.1:" + options.ports().moto()),
-                  StateFolder.REGION));
+      URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
+      WireModels models = WireModels.of(tools);
+      this.aws = part(AwsStandIn.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
       tell("progress.cluster", options.nodes());
       this.cluster = part(SandboxCluster.start(aws, kubernetes, options.nodes()));
       folder.write(

@@ -1,35 +1,38 @@
 package dev.tasuki.sandbox.aws;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.sandbox.aws.wire.WireCall;
 
 /**
- * A request of AWS's query protocol, as barriers see it.
+ * A request to AWS, as barriers and tests see it.
  *
- * @param service of the credential scope, such as {@code autoscaling}
+ * @param service botocore's name, such as {@code autoscaling}
  * @param action such as {@code TerminateInstanceInAutoScalingGroup}
+ * @param parameters with the model's names; times in RFC 3339, bytes in Base64
+ * @param accessKey the id of the key that signed it
+ * @param changing false for reads and dry runs
  */
-public record AwsRequest(String service, String action, SortedMap<String, String> parameters) {
-  private static final List<String> READS = List.of("Describe", "Get", "List");
-  private static final List<String> NAMES =
-      List.of("InstanceId", "InstanceIds.member.1", "InstanceId.1", "AutoScalingGroupName");
-
-  public AwsRequest {
-    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+public record AwsRequest(
+    String service,
+    String action,
+    JsonNode parameters,
+    String account,
+    String region,
+    String accessKey,
+    boolean changing) {
+  static AwsRequest of(WireCall call, String accessKey) {
+    return new AwsRequest(
+        call.operation().serviceName(),
+        call.operation().name(),
+        call.parameters().deepCopy(),
+        call.account(),
+        call.region(),
+        accessKey,
+        call.changing());
   }
 
-  public boolean changing() {
-    return READS.stream().noneMatch(action::startsWith);
-  }
-
-  /** What it is about; empty text if it names nothing that we know. */
-  String name() {
-    return NAMES.stream()
-        .map(name -> parameters.getOrDefault(name, ""))
-        .filter(value -> !value.isEmpty())
-        .findFirst()
-        .orElse("");
+  /** Such as {@code ec2:CreateVolume}. */
+  public String operation() {
+    return service + ":" + action;
   }
 }

@@ -1,66 +1,83 @@
 package dev.tasuki.sandbox.aws;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
+import dev.tasuki.sandbox.aws.scenario.AwsScenario;
+import dev.tasuki.sandbox.aws.scenario.ScenarioPlayer;
+import dev.tasuki.sandbox.aws.wire.IncomingRequest;
+import dev.tasuki.sandbox.aws.wire.WireCall;
+import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Barriers;
 import dev.tasuki.sandbox.standin.ChangingRequest;
-import dev.tasuki.sandbox.standin.Content;
 import dev.tasuki.sandbox.standin.Effect;
 import dev.tasuki.sandbox.standin.EffectLog;
 import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
+import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
 import dev.tasuki.sandbox.standin.Moment;
-import java.io.IOException;
+import dev.tasuki.yaml.SourceText;
 import java.net.URI;
-import java.net.URLDecoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stands before moto: records every change and can hold any request. Thread-safe. */
+/**
+ * AWS on this machine: plays scenarios, leaves the rest to moto, records every change and can hold
+ * any request. Thread-safe.
+ */
 public final class AwsStandIn implements AutoCloseable {
-  private static final Pattern SERVICE =
-      Pattern.compile("Credential=[^/]*/[^/]*/[^/]*/([^/]*)/aws4_request");
-  private static final Set<String> NOT_FORWARDED =
-      Set.of("host", "connection", "content-length", "expect", "upgrade", "transfer-encoding");
+  /** The account of a key that says nothing else. */
+  public static final String ACCOUNT = "123456789012";
 
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
-  private final URI moto;
-  private final MotoQueries queries;
-  private final EffectLog effects = new EffectLog();
-  private final Lock turn = new ReentrantLock();
+  private static final int REMEMBERED = 10_000;
+  private static final Pattern NAMING =
+      Pattern.compile("(?i).*(id|name|arn|identifier|url|bucket|resource)s?");
+
+  private final WireModels models;
+  private final Optional<MotoClient> moto;
+  private final String region;
+  private final IssuedSessions sessions = new IssuedSessions();
   private final Barriers<AwsRequest> barriers = new Barriers<>();
+  private final Deque<AwsRequest> requests = new ArrayDeque<>();
   private final LoopbackHttp http;
+  private volatile EffectLog effects = new EffectLog();
+  private ScenarioPlayer player = new ScenarioPlayer(InstantSource.system());
 
-  private AwsStandIn(int port, URI moto, String region) {
+  private AwsStandIn(int port, WireModels models, Optional<MotoClient> moto, String region) {
+    this.models = models;
     this.moto = moto;
-    this.queries = new MotoQueries(client, moto, region);
-    this.http = LoopbackHttp.start(port, this::forward);
+    this.region = region;
+    this.http = LoopbackHttp.start(port, this::serve);
   }
 
   /**
-   * Starts the proxy.
+   * Starts it before moto.
    *
    * @param port of 127.0.0.1; 0 for any that is free
-   * @param moto base URL of a moto server
+   * @param moto base URL of a moto server, without a slash at the end
+   * @param region of the calls that the stand-in makes itself
    */
-  public static AwsStandIn start(int port, URI moto, String region) {
-    return new AwsStandIn(port, moto, region);
+  public static AwsStandIn start(int port, WireModels models, URI moto, String region) {
+    return new AwsStandIn(port, models, Optional.of(new MotoClient(moto)), region);
+  }
+
+  /** Starts it without moto, on a free port. */
+  public static AwsStandIn alone(WireModels models, String region) {
+    return new AwsStandIn(0, models, Optional.empty(), region);
   }
 
   /** The endpoint for clients, without a slash at the end. */
@@ -68,8 +85,53 @@ public final class AwsStandIn implements AutoCloseable {
     return http.url();
   }
 
+  /** Adds a scenario. Its entries come before those of earlier ones. */
+  public synchronized void play(AwsScenario scenario) {
+    player.add(scenario, ACCOUNT, region, call -> behind(call, ""));
+  }
+
+  /** The same from YAML. */
+  public void play(String yaml) {
+    play(AwsScenario.read(new SourceText("scenario", yaml), models, Locale.ENGLISH));
+  }
+
+  /** From now on every operation is answered with all members, also as a dry run. */
+  public void answerEverything() {
+    play(
+        "answers: [{operation: '*', when: {DryRun: true}, fill: true}, {operation: '*', fill: true}]");
+  }
+
+  /**
+   * Makes a call that meets no fault or barrier and is not recorded.
+   *
+   * @param parameters in YAML or JSON
+   * @throws IllegalArgumentException if it is refused
+   */
+  public synchronized JsonNode call(String operation, String parameters) {
+    return player.call(ownCall(operation, parameters), call -> behind(call, ""));
+  }
+
+  /** A resource of a scenario by {@code kind/name}; a missing node if there is none. */
+  public synchronized JsonNode resource(String name) {
+    return player.resource(name).orElse(MissingNode.getInstance());
+  }
+
+  /** The last 10,000, in the order of their arrival. */
+  public synchronized List<AwsRequest> requests() {
+    return List.copyOf(requests);
+  }
+
+  /**
+   * The {@code uid} of each is {@code account/region}, its {@code change} the parameters without a
+   * client token.
+   */
   public EffectLog effects() {
     return effects;
+  }
+
+  /** The secret keys and tokens of all roles that were assumed. */
+  public List<String> sessionSecrets() {
+    return sessions.secrets();
   }
 
   /** Holds every request that matches, at the given moment. */
@@ -77,80 +139,157 @@ public final class AwsStandIn implements AutoCloseable {
     return barriers.hold(matcher, moment);
   }
 
-  /** Makes an Auto Scaling group with so many running instances; no recorded change. */
-  public void createGroup(String name, String zone, int instances) {
-    queries.createGroup(name, zone, instances);
+  /** Forgets scenarios, tokens, barriers, requests and effects. Sessions and what moto has stay. */
+  public synchronized void reset() {
+    barriers.releaseAll();
+    player = new ScenarioPlayer(InstantSource.system());
+    effects = new EffectLog();
+    requests.clear();
   }
 
-  /** The instances that a group has now. */
+  /** Makes an Auto Scaling group in moto with so many running instances; no recorded change. */
+  public void createGroup(String name, String zone, int instances) {
+    askMoto(
+        "autoscaling:CreateLaunchConfiguration",
+        Map.of(
+            "LaunchConfigurationName",
+            name,
+            "ImageId",
+            "ami-12c6146b",
+            "InstanceType",
+            "m5.large"));
+    askMoto(
+        "autoscaling:CreateAutoScalingGroup",
+        Map.of(
+            "AutoScalingGroupName",
+            name,
+            "LaunchConfigurationName",
+            name,
+            "MinSize",
+            instances,
+            "MaxSize",
+            instances + 2,
+            "DesiredCapacity",
+            instances,
+            "AvailabilityZones",
+            List.of(zone)));
+  }
+
+  /** The instances that a group in moto has now. */
   public List<GroupInstance> instances(String group) {
-    return queries.instances(group);
+    return askMoto(
+            "autoscaling:DescribeAutoScalingGroups",
+            Map.of("AutoScalingGroupNames", List.of(group)))
+        .at("/AutoScalingGroups/0/Instances")
+        .valueStream()
+        .map(
+            one ->
+                new GroupInstance(
+                    one.path("InstanceId").asText(),
+                    one.path("AvailabilityZone").asText(),
+                    one.path("LifecycleState").asText()))
+        .toList();
   }
 
   @Override
   public void close() {
     barriers.releaseAll();
     http.close();
-    client.shutdownNow();
+    moto.ifPresent(MotoClient::close);
   }
 
-  private Optional<LoopbackHttp.Response> forward(LoopbackHttp.Request request)
-      throws IOException, InterruptedException {
-    AwsRequest asked = asked(request);
+  private synchronized JsonNode askMoto(String operation, Map<String, Object> parameters) {
+    WireCall call = ownCall(operation, Json.write(parameters));
+    return call.members(behind(call, ""));
+  }
+
+  private WireCall ownCall(String name, String parameters) {
+    WireOperation operation =
+        models
+            .operation(name)
+            .orElseThrow(() -> new IllegalArgumentException("AWS has no operation " + name));
+    return WireCall.of(operation, AwsScenario.parameters(operation, parameters), ACCOUNT, region);
+  }
+
+  private Optional<Response> serve(Request request) throws InterruptedException {
+    IncomingRequest incoming = new IncomingRequest(models, request);
+    WireCall call;
+    try {
+      call =
+          incoming
+              .call(sessions.account(incoming.accessKey()))
+              .orElseThrow(() -> new IllegalArgumentException("no model has such an operation"));
+    } catch (IllegalArgumentException e) {
+      String what = "%s %s: %s".formatted(request.method(), request.rawPath(), e.getMessage());
+      return Optional.of(
+          incoming.refuse(
+              WireCall.NOT_PLAYED, "the stand-in does not play " + ShortText.of(what, 300)));
+    }
+    AwsRequest asked = AwsRequest.of(call, incoming.accessKey());
+    Thread.sleep(arrive(asked, call));
     if (!barriers.pass(asked, Moment.BEFORE_EFFECT)) {
       return Optional.empty();
     }
-    HttpRequest.Builder onward =
-        HttpRequest.newBuilder(
-                moto.resolve(
-                    request.query().isEmpty()
-                        ? request.path()
-                        : request.path() + "?" + request.query()))
-            .timeout(Duration.ofSeconds(30))
-            .method(
-                request.method(), HttpRequest.BodyPublishers.ofByteArray(request.body().bytes()));
-    request.headers().entrySet().stream()
-        .filter(header -> NOT_FORWARDED.stream().noneMatch(header.getKey()::equalsIgnoreCase))
-        .forEach(header -> onward.header(header.getKey(), header.getValue()));
-    HttpResponse<byte[]> answer = send(onward.build());
-    if (asked.changing()) {
-      boolean changed = answer.statusCode() / 100 == 2;
-      Effect effect = new Effect(asked.action(), asked.service(), asked.name(), "", "");
-      effects.add(new ChangingRequest(effect, answer.statusCode(), changed, Instant.now()));
+    Optional<Response> answer =
+        answer(
+            call,
+            onward ->
+                moto.isPresent() && onward.equals(call) && !call.protocol().binary()
+                    ? moto.get().forward(call, request)
+                    : behind(onward, asked.accessKey()));
+    return barriers.pass(asked, Moment.AFTER_EFFECT) ? answer : Optional.empty();
+  }
+
+  /** Records the request, and says how long it is to wait. */
+  private synchronized Duration arrive(AwsRequest asked, WireCall call) {
+    if (requests.size() == REMEMBERED) {
+      requests.removeFirst();
     }
-    if (!barriers.pass(asked, Moment.AFTER_EFFECT)) {
-      return Optional.empty();
-    }
-    String type = answer.headers().firstValue("content-type").orElse("text/xml");
-    return Optional.of(
-        new LoopbackHttp.Response(answer.statusCode(), type, Content.of(answer.body())));
+    requests.add(asked);
+    return player.delay(call);
   }
 
   /** One at a time: of two changes of one group at once, moto loses one. */
-  private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
-    turn.lockInterruptibly();
-    try {
-      return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-    } finally {
-      turn.unlock();
+  private synchronized Optional<Response> answer(
+      WireCall call, Function<WireCall, Response> behind) {
+    ScenarioPlayer.PlayedCall played = player.play(call, behind);
+    played.answer().ifPresent(answer -> sessions.note(call, answer));
+    if (call.changing()) {
+      effects.add(
+          new ChangingRequest(
+              effect(call),
+              played.answer().map(Response::status).orElse(0),
+              played.changed(),
+              Instant.now()));
     }
+    return played.answer();
   }
 
-  private static AwsRequest asked(LoopbackHttp.Request request) {
-    Matcher service = SERVICE.matcher(request.header("authorization"));
-    SortedMap<String, String> form = new TreeMap<>();
-    if (request.header("content-type").startsWith("application/x-www-form-urlencoded")) {
-      for (String pair : request.body().text().split("&", -1)) {
-        int equal = pair.indexOf('=');
-        if (equal > 0) {
-          form.put(
-              pair.substring(0, equal),
-              URLDecoder.decode(pair.substring(equal + 1), StandardCharsets.UTF_8));
-        }
-      }
-    }
-    String target = request.header("x-amz-target").replaceFirst(".*\\.", "");
-    return new AwsRequest(
-        service.find() ? service.group(1) : "", form.getOrDefault("Action", target), form);
+  private Response behind(WireCall call, String accessKey) {
+    return moto.map(client -> client.answer(call))
+        .or(() -> sessions.answer(call, accessKey))
+        .orElseGet(() -> call.notPlayed("no scenario answers it; add it to \"answers\""));
+  }
+
+  private static Effect effect(WireCall call) {
+    ObjectNode change = call.parameters().deepCopy();
+    call.operation().tokenMember().ifPresent(change::remove);
+    String name =
+        change
+            .propertyStream()
+            .filter(member -> NAMING.matcher(member.getKey()).matches())
+            .map(
+                member ->
+                    member.getValue().isArray() ? member.getValue().path(0) : member.getValue())
+            .filter(JsonNode::isTextual)
+            .map(JsonNode::asText)
+            .findFirst()
+            .orElse("");
+    return new Effect(
+        call.operation().name(),
+        call.operation().serviceName(),
+        name,
+        call.account() + "/" + call.region(),
+        change.toString());
   }
 }

@@ -61,7 +61,7 @@ public final class ClusterController implements AutoCloseable {
       List<GroupInstance> instances;
       try {
         instances = aws.instances(group);
-      } catch (IllegalStateException motoIsAway) {
+      } catch (IllegalStateException | IllegalArgumentException motoIsAway) {
         // Told apart from an empty group: nodes stay as they are until AWS answers again.
         return;
       }

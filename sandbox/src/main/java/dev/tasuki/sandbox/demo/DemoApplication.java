@@ -6,6 +6,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.aws.scenario.AwsScenario;
+import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -18,9 +20,9 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * {@code demo [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up [--state FOLDER]
- * [--real]} and {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes control
- * plane. It needs the system property {@code tasuki.home} or the variable {@code TASUKI_HOME}: the
- * checkout, built, or what the archive unpacks to.
+ * [--real] [--aws FILE]} and {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes
+ * control plane. It needs the system property {@code tasuki.home} or the variable {@code
+ * TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
  *
  * <p>Ends with 0 when everything held, 1 when something did not, 2 on wrong usage, 3 when something
  * that is needed is missing.
@@ -79,13 +81,10 @@ public final class DemoApplication {
   private int command(List<String> arguments) {
     List<String> rest = new ArrayList<>(arguments);
     String command = rest.isEmpty() ? "" : rest.removeFirst();
-    Path state = Installation.at(home).sandboxes(environment).resolve(command);
-    int at = rest.indexOf("--state");
-    if (at >= 0 && at + 1 < rest.size()) {
-      state = Path.of(rest.get(at + 1));
-      rest.remove(at);
-      rest.remove(at);
-    }
+    Path state =
+        takePath(rest, "--state")
+            .orElse(Installation.at(home).sandboxes(environment).resolve(command));
+    Optional<Path> aws = command.equals("up") ? takePath(rest, "--aws") : Optional.empty();
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
@@ -93,10 +92,27 @@ public final class DemoApplication {
         rest.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.STAND_IN;
     return switch (command) {
       case "demo" -> demo(state, cluster, rest.contains("--unattended"), rest.contains("--keep"));
-      case "up" -> up(state, cluster);
+      case "up" -> up(state, cluster, aws.map(this::scenario));
       case "tools" -> tools(rest.contains("--kubernetes"));
       default -> usage();
     };
+  }
+
+  private static Optional<Path> takePath(List<String> arguments, String option) {
+    int at = arguments.indexOf(option);
+    if (at < 0 || at + 1 == arguments.size()) {
+      return Optional.empty();
+    }
+    arguments.remove(at);
+    return Optional.of(Path.of(arguments.remove(at)));
+  }
+
+  private AwsScenario scenario(Path file) {
+    return AwsScenario.read(file, WireModels.of(cache().fetch()), screen.language());
+  }
+
+  private ToolsCache cache() {
+    return new ToolsCache(home, environment, screen::line, screen.language());
   }
 
   private int usage() {
@@ -105,7 +121,7 @@ public final class DemoApplication {
   }
 
   private int tools(boolean kubernetes) {
-    ToolsCache cache = new ToolsCache(home, environment, screen::line, screen.language());
+    ToolsCache cache = cache();
     cache.fetch();
     if (kubernetes) {
       cache.fetchKubernetes();
@@ -134,9 +150,10 @@ public final class DemoApplication {
     }
   }
 
-  private int up(Path state, SandboxOptions.Cluster cluster) {
+  private int up(Path state, SandboxOptions.Cluster cluster, Optional<AwsScenario> aws) {
     tellWhenStopped();
     try (Sandbox sandbox = started(state, cluster)) {
+      aws.ifPresent(sandbox.aws()::play);
       links(sandbox);
       untilInterrupted();
       return 0;

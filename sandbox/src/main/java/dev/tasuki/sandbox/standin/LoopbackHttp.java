@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,11 +34,20 @@ public final class LoopbackHttp implements AutoCloseable {
   }
 
   /**
-   * A request, its body whole. Header names are in lower case; of a repeated header the first value
-   * counts.
+   * A request, its body whole. Header names are in lower case; the values of a repeated header are
+   * joined by commas.
    */
   public record Request(
-      String method, String path, String query, SortedMap<String, String> headers, Content body) {
+      String method,
+      String rawPath,
+      String query,
+      SortedMap<String, String> headers,
+      Content body) {
+    /** The path with its escapes decoded. */
+    public String path() {
+      return URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
     /** The value of a header, by its name in lower case; empty text if it is missing. */
     public String header(String name) {
       return headers.getOrDefault(name, "");
@@ -52,6 +63,10 @@ public final class LoopbackHttp implements AutoCloseable {
       int status, String contentType, Content body, SortedMap<String, String> headers) {
     public Response(int status, String contentType, Content body) {
       this(status, contentType, body, new TreeMap<>());
+    }
+
+    public boolean ok() {
+      return status / 100 == 2;
     }
   }
 
@@ -105,12 +120,14 @@ public final class LoopbackHttp implements AutoCloseable {
   private static void serve(HttpExchange exchange, Handler handler) throws IOException {
     try (exchange) {
       SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.getFirst()));
+      exchange
+          .getRequestHeaders()
+          .forEach((name, values) -> headers.put(name, String.join(",", values)));
       String query = exchange.getRequestURI().getRawQuery();
       Request request =
           new Request(
               exchange.getRequestMethod(),
-              exchange.getRequestURI().getPath(),
+              exchange.getRequestURI().getRawPath(),
               query == null ? "" : query,
               headers,
               Content.of(exchange.getRequestBody().readAllBytes()));
@@ -127,7 +144,7 @@ public final class LoopbackHttp implements AutoCloseable {
   private static void send(HttpExchange exchange, Response response) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", response.contentType());
     response.headers().forEach(exchange.getResponseHeaders()::set);
-    if (response.body().isEmpty()) {
+    if (response.body().isEmpty() || exchange.getRequestMethod().equals("HEAD")) {
       exchange.sendResponseHeaders(response.status(), -1);
       return;
     }

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.sandbox.aws;
-
-import org.jspecify.annotations.NullMarked;
