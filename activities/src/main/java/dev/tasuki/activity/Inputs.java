@@ -72,7 +72,9 @@ final class Inputs {
 
   /** Presets are written as in a runbook, so that lists and maps are YAML. */
   private static Optional<Object> preset(Input input) {
-    if (input.type() instanceof ValueType.Listing || input.type() instanceof ValueType.Mapping) {
+    if (input.type() instanceof ValueType.Listing
+        || input.type() instanceof ValueType.Mapping
+        || input.type() instanceof ValueType.Structure) {
       return input
           .preset()
           .flatMap(text -> YamlReader.read(new SourceText(input.name(), text), new Problems()))

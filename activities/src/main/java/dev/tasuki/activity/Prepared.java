@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -105,6 +106,11 @@ public final class Prepared<O> {
           asking.run();
           return looking.apply(fidelity);
         });
+  }
+
+  /** Likewise, where {@code asking} says whether the target could be asked at all. */
+  public Prepared<O> rehearsedWherePossible(BooleanSupplier asking) {
+    return lookedAtBy(fidelity -> looking.apply(asking.getAsBoolean() ? fidelity : Fidelity.NONE));
   }
 
   /** Likewise, but a run that only diagnoses asks nothing, and its look proves nothing. */

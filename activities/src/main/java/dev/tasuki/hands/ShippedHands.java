@@ -9,6 +9,9 @@ import dev.tasuki.argocd.SyncApplicationHand;
 import dev.tasuki.argocd.TerminateOperationHand;
 import dev.tasuki.aws.ReplaceInstanceHand;
 import dev.tasuki.aws.call.AwsCalls;
+import dev.tasuki.aws.generic.CallAwsHand;
+import dev.tasuki.aws.generic.ParameterSecrets;
+import dev.tasuki.aws.generic.ReadMetricHand;
 import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.certmanager.RenewCertificateHand;
 import dev.tasuki.helm.HelmHistoryHand;
@@ -76,6 +79,7 @@ public final class ShippedHands {
       PodWorks works,
       Uploads uploads,
       AwsCalls aws,
+      ParameterSecrets awsSecrets,
       Optional<PostMessageHand> slack,
       Systems systems) {
     InstantSource clock = InstantSource.system();
@@ -85,6 +89,7 @@ public final class ShippedHands {
             new AccessReviewHand(clusters),
             new ApiHealthHand(clusters, System::nanoTime),
             new ApplyObjectHand(clusters),
+            new CallAwsHand(aws, awsSecrets, clock),
             new CheckMeshHand(tool),
             new CordonNodeHand(clusters),
             new DebugHand(clusters, works),
@@ -106,6 +111,7 @@ public final class ShippedHands {
             new PodLogsHand(clusters, works),
             new PrunePodsHand(clusters, clock),
             new QuarantinePodsHand(clusters),
+            new ReadMetricHand(aws, clock),
             new ReleasePodsHand(clusters),
             new RenewCertificateHand(clusters, clock),
             new ReplaceInstanceHand(aws, clusters),
@@ -130,7 +136,14 @@ public final class ShippedHands {
 
   /** The hands where nothing but clusters is configured. */
   public static HandList on(KubernetesClients clusters, PodWorks works, Uploads uploads) {
-    return on(clusters, works, uploads, SdkCalls.NONE, Optional.empty(), Systems.NONE);
+    return on(
+        clusters,
+        works,
+        uploads,
+        SdkCalls.NONE,
+        ParameterSecrets.NONE,
+        Optional.empty(),
+        Systems.NONE);
   }
 
   /** The hands with no system to work on, to see which there are. */

@@ -21,4 +21,11 @@ public interface Credentials {
    *     NOT_ALLOWED}
    */
   Proven checkChange(ActionCall call, ContractFacts facts, Caller caller);
+
+  /**
+   * For what calls AWS, besides: whether the run may go to the account of the call's target.
+   *
+   * @throws dev.tasuki.problem.RunbookException as {@link ReachableAccounts#check}
+   */
+  default void checkAccount(ActionCall call, boolean changes, Caller caller) {}
 }

@@ -71,6 +71,11 @@ final class SignedStarts {
     return root;
   }
 
+  /** The start that the starter signed for this run, or for the one at its root. */
+  StartRecord signed(Caller caller) {
+    return prove(beginning(caller.workflowId(), caller.runId()), 0);
+  }
+
   /** What a run remembers counts only if the run that began remembers nothing. */
   private Beginning first(Beginning run) {
     if (!carried(run)) {

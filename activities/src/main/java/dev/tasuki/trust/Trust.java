@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
 import dev.tasuki.signature.Verifier;
 import java.time.InstantSource;
@@ -24,6 +25,13 @@ public final class Trust implements Credentials {
   private final Verifier verifier;
   private final SignedStarts lineage;
   private final ApprovalCheck approvals;
+  private final AccountRule accounts;
+
+  /** As {@link ReachableAccounts#check}. */
+  @FunctionalInterface
+  public interface AccountRule {
+    void check(StartRecord signed, String runbook, String account, boolean changes);
+  }
 
   /**
    * A worker's trust.
@@ -37,9 +45,11 @@ public final class Trust implements Credentials {
       RunHistories histories,
       Function<GateRequest, GatePolicy> policy,
       Function<String, Optional<Target>> places,
+      AccountRule accounts,
       String taskQueue,
       InstantSource clock) {
     this.verifier = verifier;
+    this.accounts = accounts;
     this.lineage = new SignedStarts(verifier, histories, taskQueue);
     this.approvals = new ApprovalCheck(verifier, policy, places, clock);
   }
@@ -65,6 +75,15 @@ public final class Trust implements Credentials {
     List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
     return new Proven(
         written.aside(), origin.start().requester().name(), approvers, lineage.root(caller));
+  }
+
+  @Override
+  public void checkAccount(ActionCall call, boolean changes, Caller caller) {
+    accounts.check(
+        lineage.signed(caller),
+        lineage.root(caller).orElse(call.run()).runbook(),
+        call.target().account(),
+        changes);
   }
 
   private static Optional<Risk> stricter(Optional<Risk> one, Optional<Risk> other) {

@@ -134,6 +134,8 @@ class ChangedTargetTest {
   private static List<ActionContract<?, ?>> changing() {
     return StandardCatalogue.get().all().stream()
         .filter(contract -> contract.risk().changes())
+        // Its facts differ by operation: CallAwsHandTest.
+        .filter(contract -> !contract.name().equals("aws.call"))
         // What a person does rests on no facts that a hand reads.
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
         .filter(contract -> !ShippedHands.unconnected().contractOnly(contract.name()))

@@ -16,6 +16,7 @@ import dev.tasuki.catalogue.aws.ContainPrincipal;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey;
 import dev.tasuki.catalogue.aws.QueryAthena;
 import dev.tasuki.catalogue.aws.QueryLogs;
+import dev.tasuki.catalogue.aws.ReadMetric;
 import dev.tasuki.catalogue.aws.ReleasePrincipal;
 import dev.tasuki.catalogue.aws.ReplaceInstance;
 import dev.tasuki.catalogue.aws.RunAutomation;
@@ -93,6 +94,7 @@ public final class StandardCatalogue {
               TerminateOperation.CONTRACT,
               ActivateAccessKey.CONTRACT,
               CallAws.CONTRACT,
+              ReadMetric.CONTRACT,
               ContainPrincipal.CONTRACT,
               DeactivateAccessKey.CONTRACT,
               QueryAthena.CONTRACT,

@@ -54,7 +54,8 @@ final class AccountRightsReader {
             "protected-tags",
             tag -> TAG_KEY.read(tag.key(), in).flatMap(_ -> tagValue(tag.value(), in))),
         in.values("break-glass", PRINCIPAL),
-        in.texts("ssm-documents"));
+        in.texts("ssm-documents"),
+        in.texts("secrets"));
   }
 
   private static Optional<String> tagValue(YamlNode value, Binder in) {

@@ -48,7 +48,13 @@ class AccountRightsReaderTest {
     assertThat(shop.limits())
         .isEqualTo(
             new AccountLimits(
-                50, 7, false, new TreeMap<>(Map.of("保護", "true")), List.of("admin-*"), List.of()));
+                50,
+                7,
+                false,
+                new TreeMap<>(Map.of("保護", "true")),
+                List.of("admin-*"),
+                List.of(),
+                List.of()));
   }
 
   @ParameterizedTest

@@ -48,6 +48,7 @@ public final class Sentences {
                 "sentences",
                 "runs",
                 "hands",
+                "calls",
                 "accounts",
                 "requests",
                 "systems",

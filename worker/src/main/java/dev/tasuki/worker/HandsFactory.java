@@ -7,6 +7,7 @@ import dev.tasuki.aws.AwsFailures;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
 import dev.tasuki.aws.PresignedUploads;
+import dev.tasuki.aws.generic.ParameterSecrets;
 import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -34,6 +35,7 @@ import dev.tasuki.slack.Surroundings;
 import dev.tasuki.slack.TellNotice;
 import dev.tasuki.slack.TellOfBreaker;
 import dev.tasuki.trust.Credentials;
+import dev.tasuki.trust.ReachableAccounts;
 import dev.tasuki.trust.Trust;
 import dev.tasuki.workflow.TaskQueues;
 import io.micronaut.context.annotation.Bean;
@@ -91,6 +93,7 @@ final class HandsFactory {
         new TemporalHistories(client),
         policies::of,
         places::find,
+        new ReachableAccounts(configuration)::check,
         TaskQueues.DEFAULT,
         InstantSource.system());
   }
@@ -162,7 +165,15 @@ final class HandsFactory {
     }
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
     return new HandsActivity(
-        ShippedHands.on(clusters, works, uploads, aws, posting, systems).with(more.hands()),
+        ShippedHands.on(
+                clusters,
+                works,
+                uploads,
+                aws,
+                ParameterSecrets.of(configuration, secrets),
+                posting,
+                systems)
+            .with(more.hands()),
         engine,
         credentials,
         switches,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * {@code aws.call}: one operation of those that {@link Operations} knows; lists are followed to
- * their end, to at most 100 items.
+ * their end, to at most {@code limit} items.
  *
  * <p>What it risks, takes and answers, and what may be done after a lost attempt, is decided by
  * {@code service} and {@code operation}. Fields are named as in the AWS SDK for Java 2: {@code
@@ -59,7 +59,21 @@ public final class CallAws {
       @Describe(value = "The region; left out, the target's.", example = "eu-west-1")
           @Preset("")
           @Bounds(pattern = "([a-z]{2}(-[a-z]+)+-[0-9])?")
-          String region) {
+          String region,
+      @Describe(
+              value =
+                  "Of a read with pages: the most items. `truncated` in the answer says whether there may be more.",
+              example = "500")
+          @Preset("100")
+          @Bounds(min = "1", max = "10000")
+          int limit,
+      @Describe(
+              value =
+                  "One of AWS's waiters on this read, such as `ClusterActive`: the step waits for it until its `timeout`.",
+              example = "ClusterActive")
+          @Preset("")
+          @Bounds(pattern = "[A-Za-z0-9]{0,100}")
+          String waiter) {
     public Input {
       params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
     }

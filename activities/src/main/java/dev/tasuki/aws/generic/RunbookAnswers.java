@@ -1,0 +1,62 @@
+package dev.tasuki.aws.generic;
+
+import dev.tasuki.aws.call.AwsAnswer;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.catalogue.AnswerCompletion;
+import dev.tasuki.catalogue.aws.CallAws;
+import dev.tasuki.json.Json;
+import dev.tasuki.type.ValueType;
+import dev.tasuki.type.Values;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Answers of AWS as a runbook sees them: without secrets, and with every field of their type. */
+final class RunbookAnswers {
+  private RunbookAnswers() {}
+
+  static SortedMap<String, Object> json(
+      AwsCall call, Map<String, Object> answer, List<String> requestIds) {
+    SortedMap<String, Object> shown = ShapedValues.withoutSecrets(call, answer);
+    makeReadable(call, shown);
+    shown.put("requestIds", requestIds.stream().filter(id -> !id.isEmpty()).toList());
+    // No constants: a field of AWS that is named "service" or "operation" is not the input.
+    return Json.tree(AnswerCompletion.complete(type(call), new TreeMap<>(), shown).answer());
+  }
+
+  /** Expressions can neither decode Base64 nor sort structures. */
+  private static void makeReadable(AwsCall call, SortedMap<String, Object> answer) {
+    AwsAnswer given = new AwsAnswer(answer, "");
+    switch (call.toString()) {
+      case "ec2 GetConsoleOutput" ->
+          answer.put(
+              "output",
+              new String(
+                  Base64.getMimeDecoder().decode(given.text("output")), StandardCharsets.UTF_8));
+      case "cloudwatch GetMetricStatistics" ->
+          answer.put(
+              "datapoints",
+              given.items("datapoints").stream()
+                  .sorted(Comparator.comparing(point -> point.text("timestamp")))
+                  .map(AwsAnswer::fields)
+                  .toList());
+      default -> {}
+    }
+  }
+
+  /** As a value of expressions. */
+  static Object value(AwsCall call, Map<String, Object> answer) {
+    return Values.fromJson(json(call, answer, List.of()), type(call));
+  }
+
+  private static ValueType type(AwsCall call) {
+    return CallAws.CONTRACT
+        .facts(new TreeMap<>(Map.of("service", call.service(), "operation", call.operation())))
+        .schema()
+        .output();
+  }
+}

@@ -1,0 +1,235 @@
+package dev.tasuki.aws.generic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Calls;
+import dev.tasuki.activity.RecordingAttempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.aws.QueuedAws;
+import dev.tasuki.aws.call.AwsAnswer;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.aws.call.AwsError;
+import dev.tasuki.aws.call.NoAwsAnswer;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.aws.CallAws.Input;
+import dev.tasuki.catalogue.aws.operation.AwsOperation;
+import dev.tasuki.catalogue.aws.operation.AwsService;
+import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class CallAwsHandTest {
+  private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
+  private static final Input DELETE =
+      input("dynamodb", "DeleteTable", Map.of("tableName", "orders"));
+  private static final Input RESTORE =
+      input("dynamodb", "RestoreTableToPointInTime", Map.of("targetTableName", "orders"));
+  private static final String NOT_FOUND = "ResourceNotFoundException";
+
+  @AutoClose private final QueuedAws aws = new QueuedAws();
+  private final CallAwsHand hand =
+      new CallAwsHand(
+          aws.calls(),
+          new ParameterSecrets(
+              Map.of("shop", List.of("secret:env/LISTED")),
+              Secrets.of(Map.of("LISTED", "hush", "OTHER", "other"))),
+          InstantSource.fixed(NOW));
+
+  private static Input input(String service, String operation, Map<String, Object> params) {
+    return new Input(service, operation, params, "", 3, "");
+  }
+
+  private static ActionCall call(Input input) {
+    return Calls.of(Json.tree(input));
+  }
+
+  private String act(Input input) {
+    return Json.write(hand.act(input, new RecordingAttempt(call(input))).output())
+        .replace('"', '\'');
+  }
+
+  private static void assertFails(RunbookError error, Runnable acting) {
+    assertThatThrownBy(acting::run)
+        .isInstanceOfSatisfying(
+            RunbookException.class, e -> assertThat(e.error()).isEqualTo(error));
+  }
+
+  /** The attempt after one that fails. */
+  private Attempt after(Input input, ActionCall call) {
+    RecordingAttempt failed = new RecordingAttempt(call);
+    assertThatThrownBy(() -> hand.act(input, failed))
+        .isInstanceOfAny(AwsError.class, NoAwsAnswer.class);
+    return new RecordingAttempt(Calls.repeated(Calls.hinted(call, failed.lastProgress())));
+  }
+
+  private static String table(String id, long ageSeconds) {
+    return "{'Table':{'TableName':'orders','TableId':'%s','CreationDateTime':%d}}"
+        .formatted(id, NOW.getEpochSecond() - ageSeconds);
+  }
+
+  @Test
+  void aListSaysThatItWasCutAndNamesEachRequest() {
+    aws.then(200, "{'clusters':['a','b'],'nextToken':'1'}").then(200, "{'clusters':['c','d']}");
+    assertThat(act(input("eks", "ListClusters", Map.of())))
+        .contains(
+            "'clusters':['a','b','c']",
+            "'truncated':true",
+            "'requestIds':['request-1','request-2']");
+  }
+
+  @Test
+  void secretsAreRemovedFromAnswersAndOperationsThatGiveThemAreRefused() {
+    assertFails(
+        RunbookError.INPUT_INVALID,
+        () -> act(input("secretsmanager", "GetSecretValue", Map.of("secretId", "a"))));
+    assertThat(aws.asked()).isEmpty();
+    aws.then(
+        200,
+        "{'taskDefinition':{'containerDefinitions':[{'environment':[{'name':'KEY','value':'hush'}]}]}}");
+    Input describe = input("ecs", "DescribeTaskDefinition", Map.of("taskDefinition", "a"));
+    assertThat(act(describe)).contains("KEY").doesNotContain("hush");
+    // Also without the type, which ends where shapes recurse.
+    AwsCall plain = AwsCall.of("ecs", describe.operation(), describe.params());
+    AwsAnswer whole = aws.calls().read(new RecordingAttempt(call(describe)), plain);
+    assertThat(Json.write(ShapedValues.withoutSecrets(plain, whole.fields())))
+        .contains("KEY")
+        .doesNotContain("hush");
+  }
+
+  @Test
+  void onlyAListedSecretIsSentAndNoErrorQuotesIt() {
+    Function<String, Input> put =
+        name ->
+            input(
+                "secretsmanager",
+                "PutSecretValue",
+                Map.of("secretId", "a", "secretString", "secret:env/" + name));
+    aws.then(200, "{}").then(200, "{}").thenError(400, "InvalidParameterException", "hush is bad");
+    assertFails(RunbookError.SECRET_UNRESOLVED, () -> act(put.apply("OTHER")));
+    assertThatThrownBy(() -> act(put.apply("LISTED"))).hasMessage("*** is bad");
+    assertThat(aws.asked()).hasSize(3).last().asString().contains("\"hush\"");
+  }
+
+  @Test
+  void anotherResourceOrAccountThanTheApprovedOneIsNotChanged() {
+    aws.then(200, table("first", 0)).then(200, table("second", 0));
+    Look look = hand.look(DELETE, new RecordingAttempt(call(DELETE)));
+    assertThat(look.facts()).isEqualTo(Map.of("account", "shop", "table", "first"));
+    assertThat(look.fidelity()).isEqualTo(Fidelity.NONE);
+    for (Object facts : List.of(look.facts(), Map.of("account", "bank", "table", "second"))) {
+      RecordingAttempt approved =
+          new RecordingAttempt(Calls.approved(call(DELETE), Json.tree(facts)));
+      assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, approved));
+      assertThat(approved.fences()).isZero();
+    }
+  }
+
+  @Test
+  void whatIsGoneIsThisStepsChangeAfterALostAnswerButNotAfterARefusal() {
+    aws.then(200, table("first", 0)).then(HttpExchange::close).thenError(400, NOT_FOUND, "");
+    ActionCall approved =
+        Calls.approved(call(DELETE), Json.tree(Map.of("account", "shop", "table", "first")));
+    Attempt second = after(DELETE, approved);
+    assertThat(hand.act(DELETE, second).changed()).isTrue();
+    aws.then(200, table("made anew", 0));
+    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, second));
+
+    aws.then(200, table("first", 0))
+        .thenError(400, "ThrottlingException", "")
+        .thenError(400, NOT_FOUND, "");
+    assertThat(hand.act(DELETE, after(DELETE, call(DELETE))).changed()).isFalse();
+  }
+
+  @Test
+  void aProbeTakesOnlyWhatCameAfterTheRequestForItsEffect() {
+    aws.thenError(500, "InternalServerError", "");
+    Attempt lost = after(RESTORE, call(RESTORE));
+    aws.thenError(400, NOT_FOUND, "").then(200, table("old", 600)).then(200, table("new", 1));
+    assertThat(hand.probe(RESTORE, lost)).isInstanceOf(ProbeAnswer.DidNotHappen.class);
+    assertThat(hand.probe(RESTORE, lost)).isInstanceOf(ProbeAnswer.CannotTell.class);
+    assertThat(hand.probe(RESTORE, lost))
+        .isInstanceOf(ProbeAnswer.Happened.class)
+        .asString()
+        .contains("tableId=new");
+    assertThat(hand.probe(RESTORE, new RecordingAttempt(call(RESTORE))))
+        .as("nothing says when it was sent")
+        .isInstanceOf(ProbeAnswer.CannotTell.class);
+  }
+
+  @Test
+  void aWaiterIsPendingGivesUpOrSucceeds() {
+    Input active = new Input("eks", "DescribeCluster", Map.of("name", "a"), "", 3, "ClusterActive");
+    Stream.of("CREATING", "CREATING", "FAILED", "ACTIVE")
+        .forEach(state -> aws.then(200, "{'cluster':{'status':'" + state + "'}}"));
+    assertThat(hand.act(active, new RecordingAttempt(Calls.diagnosing(call(active)))).output())
+        .asString()
+        .contains("CREATING");
+    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(active));
+    assertFails(RunbookError.STEP_LATE, () -> act(active));
+    assertThat(act(active)).contains("ACTIVE");
+
+    aws.thenError(404, NOT_FOUND, "");
+    assertThatThrownBy(() -> act(active)).isInstanceOf(AwsError.class);
+    assertThat(act(new Input("eks", "DescribeCluster", active.params(), "", 3, "ClusterDeleted")))
+        .contains("request-6");
+  }
+
+  @Test
+  void aWaiterOverAListNeedsEachItemAndAtLeastOne() {
+    Input running = new Input("ec2", "DescribeInstances", Map.of(), "", 3, "InstanceRunning");
+    String all =
+        "<R><reservationSet><item><instancesSet>%s</instancesSet></item></reservationSet></R>";
+    String one = "<item><instanceState><name>running</name></instanceState></item>";
+    aws.then(200, "<R/>")
+        .then(200, all.formatted(one + one.replace("running", "pending")))
+        .then(200, all.formatted(one + one));
+    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(running));
+    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(running));
+    assertThat(act(running)).contains("running");
+  }
+
+  @Test
+  void everyWaiterCanJudgeAnEmptyAnswer() {
+    for (String name : AwsServices.names()) {
+      AwsService service = AwsServices.of(name);
+      for (String operation : service.operationNames()) {
+        for (AwsOperation.Waiter waiter : service.operation(operation).waiters()) {
+          WaiterLook look = new WaiterLook(AwsCall.of(name, operation, Map.of()), waiter.name());
+          assertThat(look.answer(() -> new AwsAnswer(new TreeMap<>(), ""), false)).isEmpty();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aConsoleIsTextAndDatapointsAreInOrder() {
+    aws.then(200, "<R><output>cGFuaWM=</output></R>");
+    assertThat(act(input("ec2", "GetConsoleOutput", Map.of("instanceId", "i-1"))))
+        .contains("'panic'");
+    String point = "<member><Timestamp>%d-01-01T00:00:00Z</Timestamp></member>";
+    aws.then(
+        200,
+        "<R><GetMetricStatisticsResult><Datapoints>"
+            + point.formatted(2026)
+            + point.formatted(2025)
+            + "</Datapoints></GetMetricStatisticsResult></R>");
+    assertThat(act(input("cloudwatch", "GetMetricStatistics", Map.of())))
+        .containsSubsequence("2025", "2026");
+  }
+}

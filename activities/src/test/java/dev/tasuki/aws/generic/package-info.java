@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.aws.generic;
+
+import org.jspecify.annotations.NullMarked;
