@@ -180,6 +180,25 @@ public final class ToolsCache {
         });
   }
 
+  /**
+   * A folder with PostgreSQL's programs in {@code bin}, and in {@code lib} the libraries that this
+   * machine lacks for them.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
+   */
+  public Path fetchPostgresql() {
+    Path fetch = home.resolve("tools").resolve("postgresql").resolve("fetch");
+    return cache.of(
+        "postgresql",
+        List.of(fetch),
+        ready ->
+            Command.run(
+                List.of(fetch.toString(), ready.toString()),
+                environment,
+                "fetch PostgreSQL (as root, apt-get update may help)",
+                progress));
+  }
+
   private void install(Path ready) throws IOException {
     Path python =
         onPath("python3")
