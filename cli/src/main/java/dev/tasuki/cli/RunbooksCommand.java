@@ -6,8 +6,9 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
 import dev.tasuki.plan.HighestRisk;
+import dev.tasuki.search.RunbookSearch;
+import dev.tasuki.search.RunbookSearch.Ranked;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "runbooks",
     description = "The runbooks; with words only those whose texts or alerts have all of them.")
 final class RunbooksCommand extends LibraryCommand {
+  private static final int NEAREST = 5;
+
   @Parameters(
       arity = "0..*",
       paramLabel = "WORDS",
@@ -26,22 +29,31 @@ final class RunbooksCommand extends LibraryCommand {
   @Override
   ExitCode execute() {
     Library library = library();
+    String typed = String.join(" ", words);
+    List<Ranked> ranked =
+        typed.isBlank()
+            ? List.of()
+            : new RunbookSearch(library.runbooks().values()).rank(words, "", typed);
+    List<Ranked> fitting =
+        ranked.stream().filter(one -> one.complete() || one.alerts() == words.size()).toList();
     List<RunbookSummary> found =
-        library.runbooks().values().stream().filter(this::matches).map(this::summary).toList();
+        typed.isBlank()
+            ? library.runbooks().values().stream().map(this::summary).toList()
+            : summaries(fitting);
     if (output == Output.json) {
       terminal().print(Json.write(found) + "\n");
       return found.isEmpty() ? ExitCode.NO : ExitCode.DONE;
     }
     if (found.isEmpty()) {
-      terminal().print(text("runbooks.none", String.join(" ", words)) + "\n");
+      terminal().print(text("runbooks.none", typed) + "\n");
+      if (!ranked.isEmpty()) {
+        List<Ranked> nearest = ranked.stream().limit(NEAREST).toList();
+        terminal().print("\n" + text("runbooks.nearest") + "\n");
+        list(summaries(nearest), nearest);
+      }
       return ExitCode.NO;
     }
-    TextTable listing = new TextTable(text("runbooks.head").split("\\|", -1), terminal().color());
-    for (RunbookSummary runbook : found) {
-      listing.row(
-          runbook.id(), runbook.title(), runbook.category(), runbook.risk(), runbook.owner());
-    }
-    terminal().print(listing.text());
+    list(found, fitting);
     library
         .bundle()
         .ifPresent(
@@ -59,23 +71,29 @@ final class RunbooksCommand extends LibraryCommand {
     return ExitCode.DONE;
   }
 
-  private boolean matches(CheckedRunbook runbook) {
-    String all = searchable(runbook.definition()) + searchable(runbook.definition("ja"));
-    return words.stream()
-        .flatMap(word -> Arrays.stream(SearchText.of(word).strip().split("\\s+", -1)))
-        .allMatch(all::contains);
+  private void list(List<RunbookSummary> runbooks, List<Ranked> ranked) {
+    String head = text("runbooks.head") + (ranked.isEmpty() ? "" : "|" + text("runbooks.why"));
+    TextTable listing = new TextTable(head.split("\\|", -1), terminal().color());
+    for (int i = 0; i < runbooks.size(); i++) {
+      RunbookSummary runbook = runbooks.get(i);
+      List<String> row =
+          new ArrayList<>(
+              List.of(
+                  runbook.id(),
+                  runbook.title(),
+                  runbook.category(),
+                  runbook.risk(),
+                  runbook.owner()));
+      if (!ranked.isEmpty()) {
+        row.add(ranked.get(i).because(terminal().language()));
+      }
+      listing.row(row.toArray(String[]::new));
+    }
+    terminal().print(listing.text());
   }
 
-  private static String searchable(RunbookDefinition definition) {
-    return SearchText.of(
-        String.join(
-            "\n",
-            definition.id(),
-            definition.title(),
-            definition.category(),
-            definition.summary().orElse(""),
-            String.join("\n", alerts(definition)),
-            ""));
+  private List<RunbookSummary> summaries(List<Ranked> ranked) {
+    return ranked.stream().map(Ranked::runbook).map(this::summary).toList();
   }
 
   private RunbookSummary summary(CheckedRunbook runbook) {

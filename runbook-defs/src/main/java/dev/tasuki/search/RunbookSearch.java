@@ -1,0 +1,182 @@
+package dev.tasuki.search;
+
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.definition.Trigger;
+import dev.tasuki.expression.Bindings;
+import dev.tasuki.expression.Expressions;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.problem.RunbookException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Ranks runbooks: first by how many of the alerts their triggers name, then by words. A word weighs
+ * more the fewer runbooks have it, and more in a title than in a summary.
+ */
+public final class RunbookSearch {
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+
+  private final List<Indexed> all;
+
+  /**
+   * A runbook that fits.
+   *
+   * @param alerts how many of the alerts its triggers name
+   * @param complete its texts have every word as it was typed
+   * @param reasons English sentences, the strongest first
+   */
+  public record Ranked(
+      CheckedRunbook runbook, int alerts, double score, boolean complete, List<String> reasons) {
+    /** The reasons in one line. */
+    public String because(Locale language) {
+      return reasons.stream()
+          .map(reason -> Sentences.in(reason, language))
+          .collect(Collectors.joining("; "));
+    }
+  }
+
+  private enum Section {
+    TITLE(3, "its name or title has %s"),
+    TRIGGERS(2, "its trigger has %s"),
+    SUMMARY(1, "its summary or category has %s");
+
+    private final int weight;
+    private final String reason;
+
+    Section(int weight, String reason) {
+      this.weight = weight;
+      this.reason = reason;
+    }
+  }
+
+  /** What a condition says of an alert of which only the name is known. */
+  private enum Holding {
+    NO,
+    DEPENDS,
+    YES
+  }
+
+  private record Indexed(CheckedRunbook runbook, String text, Map<String, Section> stems) {}
+
+  public RunbookSearch(Collection<CheckedRunbook> runbooks) {
+    all = runbooks.stream().map(RunbookSearch::indexed).toList();
+  }
+
+  /**
+   * What fits, best first. With a category, all runbooks of it and no others.
+   *
+   * @param category empty for any
+   */
+  public List<Ranked> rank(List<String> alerts, String category, String text) {
+    Map<String, String> words = SearchText.words(text + " " + String.join(" ", alerts));
+    Map<String, Long> having = new HashMap<>();
+    words
+        .keySet()
+        .forEach(
+            stem ->
+                having.put(
+                    stem, all.stream().filter(one -> one.stems().containsKey(stem)).count()));
+    return all.stream()
+        .filter(one -> category.isEmpty() || one.runbook().definition().category().equals(category))
+        .map(one -> ranked(one, new Question(alerts, category, text, words, having)))
+        .filter(one -> !one.reasons().isEmpty())
+        .sorted(
+            Comparator.comparingInt(Ranked::alerts)
+                .thenComparingDouble(Ranked::score)
+                .reversed()
+                .thenComparing(one -> one.runbook().definition().id()))
+        .toList();
+  }
+
+  private record Question(
+      List<String> alerts,
+      String category,
+      String text,
+      Map<String, String> words,
+      Map<String, Long> having) {}
+
+  private Ranked ranked(Indexed one, Question asked) {
+    List<Trigger> triggers = one.runbook().definition().triggers();
+    List<String> named =
+        asked.alerts().stream()
+            .distinct()
+            .filter(alert -> triggers.stream().anyMatch(trigger -> names(trigger, alert)))
+            .toList();
+    List<String> reasons = new ArrayList<>();
+    if (!named.isEmpty()) {
+      reasons.add("its trigger names " + String.join(", ", named));
+    }
+    Set<String> told = SearchText.words(String.join(" ", named)).keySet();
+    double score = 0;
+    for (Section section : Section.values()) {
+      List<String> found = new ArrayList<>();
+      for (Map.Entry<String, String> word : asked.words().entrySet()) {
+        if (one.stems().get(word.getKey()) == section && !told.contains(word.getKey())) {
+          found.add(word.getValue());
+          score +=
+              section.weight
+                  * Math.log1p(
+                      (double) all.size() / asked.having().getOrDefault(word.getKey(), 1L));
+        }
+      }
+      if (!found.isEmpty()) {
+        reasons.add(section.reason.formatted(String.join(", ", found)));
+      }
+    }
+    String typed = SearchText.of(asked.text()).strip();
+    boolean complete =
+        !typed.isEmpty() && Stream.of(typed.split("\\s+", -1)).allMatch(one.text()::contains);
+    if (complete && reasons.isEmpty()) {
+      reasons.add("its texts contain " + typed);
+    }
+    if (!asked.category().isEmpty()) {
+      reasons.add("it is of the category " + asked.category());
+    }
+    return new Ranked(one.runbook(), named.size(), score, complete, List.copyOf(reasons));
+  }
+
+  /** A trigger that takes any alert, or any but this one, does not name it. */
+  private static boolean names(Trigger trigger, String alert) {
+    return holding(trigger, alert).compareTo(holding(trigger, "")) > 0;
+  }
+
+  private static Holding holding(Trigger trigger, String name) {
+    Bindings alert = Bindings.of(Map.of("alert", Map.of("labels", Map.of("alertname", name))));
+    try {
+      return Expressions.test(trigger.when(), alert) ? Holding.YES : Holding.NO;
+    } catch (RunbookException needsMoreThanTheName) {
+      return Holding.DEPENDS;
+    }
+  }
+
+  private static Indexed indexed(CheckedRunbook runbook) {
+    RunbookDefinition written = runbook.definition();
+    RunbookDefinition japanese = runbook.definition("ja");
+    String title = String.join("\n", written.id(), written.title(), japanese.title());
+    String summary =
+        String.join(
+            "\n", written.category(), written.summary().orElse(""), japanese.summary().orElse(""));
+    String triggers =
+        written.triggers().stream()
+            .map(trigger -> trigger.when().text())
+            .collect(Collectors.joining("\n"));
+    String quoted =
+        QUOTED.matcher(triggers).results().map(MatchResult::group).collect(Collectors.joining(" "));
+    Map<String, Section> stems = new HashMap<>();
+    SearchText.words(summary).keySet().forEach(stem -> stems.put(stem, Section.SUMMARY));
+    SearchText.words(quoted).keySet().forEach(stem -> stems.put(stem, Section.TRIGGERS));
+    SearchText.words(title).keySet().forEach(stem -> stems.put(stem, Section.TITLE));
+    return new Indexed(runbook, SearchText.of(String.join("\n", title, summary, triggers)), stems);
+  }
+}
