@@ -47,6 +47,13 @@
     <protobuf.version>4.35.1</protobuf.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <!-- Also for MySQL, whose own driver is under the GPL. -->
+    <mariadb.version>3.5.11</mariadb.version>
+    <mssql.version>13.6.2.jre11</mssql.version>
+    <subethasmtp.version>7.2.2</subethasmtp.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
     <error-prone.version>2.52.0</error-prone.version>
@@ -212,6 +219,36 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.microsoft.sqlserver</groupId>
+        <artifactId>mssql-jdbc</artifactId>
+        <version>${mssql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>subethasmtp</artifactId>
+        <version>${subethasmtp.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -122,7 +122,7 @@ spec:
         - { name: config, mountPath: /etc/tasuki/tasuki.yml, subPath: tasuki.yml, readOnly: true }
         - { name: payloads, mountPath: /var/lib/tasuki/payloads }
         - { name: tmp, mountPath: /tmp }
-        {{- if and (eq .kind "starter") .root.Values.runbooks.configMap }}
+        {{- if .root.Values.runbooks.configMap }}
         - { name: runbooks, mountPath: /etc/tasuki/runbooks, readOnly: true }
         {{- end }}
         {{- range $number, $secret := $secrets }}
@@ -138,7 +138,7 @@ spec:
       persistentVolumeClaim: { claimName: {{ include "tasuki.claim" .root }} }
     - name: tmp
       emptyDir: { sizeLimit: 256Mi }
-    {{- if and (eq .kind "starter") .root.Values.runbooks.configMap }}
+    {{- if .root.Values.runbooks.configMap }}
     - name: runbooks
       configMap: { name: {{ .root.Values.runbooks.configMap }} }
     {{- end }}

@@ -55,11 +55,8 @@ import dev.tasuki.kubernetes.workload.SetResourcesHand;
 import dev.tasuki.mesh.CheckMeshHand;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.people.TaskHand;
-import dev.tasuki.slack.PostMessageHand;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Every hand of this version. An action of the catalogue that has none here is contract only. */
@@ -72,7 +69,6 @@ public final class ShippedHands {
    *
    * @param works what may be run within clusters
    * @param uploads let a node store its logs
-   * @param slack absent where Slack is not configured
    */
   public static HandList on(
       KubernetesClients clusters,
@@ -80,7 +76,7 @@ public final class ShippedHands {
       Uploads uploads,
       AwsCalls aws,
       ParameterSecrets awsSecrets,
-      Optional<PostMessageHand> slack,
+      InstallationHands installation,
       Systems systems) {
     InstantSource clock = InstantSource.system();
     ToolJob tool = new ToolJob(clusters, works);
@@ -130,8 +126,7 @@ public final class ShippedHands {
             new UncordonNodeHand(clusters),
             new UntaintNodeHand(clusters),
             new WaitForHand(clusters, clock));
-    Set<String> unconfigured = slack.isPresent() ? Set.of() : Set.of("slack.post");
-    return new HandList(hands, unconfigured).with(slack.stream().toList());
+    return installation.on(systems, aws).with(hands);
   }
 
   /** The hands where nothing but clusters is configured. */
@@ -142,7 +137,7 @@ public final class ShippedHands {
         uploads,
         SdkCalls.NONE,
         ParameterSecrets.NONE,
-        Optional.empty(),
+        InstallationHands.NONE,
         Systems.NONE);
   }
 

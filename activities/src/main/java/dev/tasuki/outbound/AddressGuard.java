@@ -2,11 +2,18 @@ package dev.tasuki.outbound;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.SocketFactory;
@@ -49,6 +56,23 @@ public final class AddressGuard {
     List<InetAddress> addresses = resolver.resolve(host);
     addresses.forEach(address -> check(host, address));
     return addresses;
+  }
+
+  /** Likewise, but gives up after a time: the machine's resolver may wait for half a minute. */
+  public List<InetAddress> resolve(String host, Duration within) throws IOException {
+    FutureTask<List<InetAddress>> lookup = new FutureTask<>(() -> resolve(host));
+    Thread.ofPlatform().name("tasuki-resolver").daemon().start(lookup);
+    try {
+      return lookup.get(within.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      if (e.getCause() instanceof RuntimeException refused) {
+        throw refused;
+      }
+      throw new UnknownHostException(host);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
   }
 
   /** Throws as {@link #resolve} does. */

@@ -2,26 +2,19 @@ package dev.tasuki.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Proxy;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.Call;
 import okhttp3.Headers;
@@ -88,28 +81,9 @@ public final class OutboundHttp {
 
   /** The same, trusting only the authorities of a PEM file. */
   public OutboundHttp trusting(Path authorities) {
-    try (InputStream pem = Files.newInputStream(authorities)) {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        store.setCertificateEntry("authority-" + store.size(), each);
-      }
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(store);
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
-      return new OutboundHttp(
-          client
-              .newBuilder()
-              .sslSocketFactory(
-                  tls.getSocketFactory(), (X509TrustManager) trust.getTrustManagers()[0]));
-    } catch (IOException | GeneralSecurityException e) {
-      throw new RunbookException(
-          RunbookError.CONFIGURATION_INVALID,
-          "the certificate-authority \"%s\" cannot be read; name a file of PEM certificates"
-              .formatted(authorities),
-          e);
-    }
+    X509TrustManager trust = Authorities.trusting(Optional.of(authorities));
+    return new OutboundHttp(
+        client.newBuilder().sslSocketFactory(Authorities.sockets(trust), trust));
   }
 
   /**

@@ -146,7 +146,8 @@ public final class SystemClient {
     return http;
   }
 
-  Duration limit() {
+  /** Of one request. */
+  public Duration limit() {
     return limit;
   }
 }

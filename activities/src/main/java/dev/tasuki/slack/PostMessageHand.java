@@ -46,20 +46,24 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    SlackApi.Place place = place(input);
+    return prepare(input.channel(), SlackMessage.ofText(input.text()), attempt);
+  }
+
+  Prepared<Output> prepare(String named, SlackMessage message, Attempt attempt) {
+    SlackApi.Place place = place(named);
     return Prepared.change(
         facts(place),
         List.of("posts a message to channel " + place.channel()),
         () -> {
           attempt.fence();
-          String ts = slack.post(place, SlackMessage.ofText(input.text()), mark(attempt.call()));
+          String ts = slack.post(place, message, mark(attempt.call()));
           return new Output(place.channel(), ts);
         });
   }
 
   @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
-    SlackApi.Place place = place(input);
+    SlackApi.Place place = place(input.channel());
     Instant since = lost.call().lineage().since().minus(SKEW);
     Optional<Message> found = slack.find(place, ours(lost.call()), since);
     if (found.isEmpty()) {
@@ -76,8 +80,8 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
     return facts;
   }
 
-  private SlackApi.Place place(Input input) {
-    String where = input.channel().isEmpty() ? channel : input.channel();
+  private SlackApi.Place place(String named) {
+    String where = named.isEmpty() ? channel : named;
     return new SlackApi.Place(where, Optional.empty(), false);
   }
 

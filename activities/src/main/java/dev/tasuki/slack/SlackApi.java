@@ -1,5 +1,6 @@
 package dev.tasuki.slack;
 
+import com.google.gson.JsonParseException;
 import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
@@ -226,16 +227,16 @@ public final class SlackApi implements AutoCloseable {
     return new Page(answer.getMessages(), nextOf(answer.getResponseMetadata()));
   }
 
-  private static String nextOf(@Nullable ResponseMetadata metadata) {
+  static String nextOf(@Nullable ResponseMetadata metadata) {
     return metadata == null || metadata.getNextCursor() == null ? "" : metadata.getNextCursor();
   }
 
   @FunctionalInterface
-  private interface Call<R> {
+  interface Call<R> {
     R on(MethodsClient methods) throws IOException, SlackApiException;
   }
 
-  private <R extends SlackApiTextResponse> R call(String method, Call<R> call) {
+  <R extends SlackApiTextResponse> R call(String method, Call<R> call) {
     try {
       R answer = call.on(slack.methods(token.get()));
       if (!answer.isOk()) {
@@ -246,6 +247,8 @@ public final class SlackApi implements AutoCloseable {
       throw SlackFailures.answered(method, e);
     } catch (IOException e) {
       throw SlackFailures.unanswered(method, e);
+    } catch (JsonParseException e) {
+      throw SlackFailures.unanswered(method, new IOException(e));
     }
   }
 }

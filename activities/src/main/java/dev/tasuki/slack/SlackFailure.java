@@ -8,14 +8,17 @@ final class SlackFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient TargetFailure failure;
+  private final String word;
 
-  SlackFailure(TargetFailure failure) {
+  SlackFailure(TargetFailure failure, String word) {
     super(failure.message());
+    this.word = word;
     this.failure = failure;
   }
 
   SlackFailure(TargetFailure failure, Throwable cause) {
     super(failure.message(), cause);
+    this.word = "";
     this.failure = failure;
   }
 
@@ -26,5 +29,10 @@ final class SlackFailure extends RuntimeException {
   boolean notFound() {
     return failure instanceof TargetFailure.Refused refused
         && refused.code() == RunbookError.TARGET_NOT_FOUND;
+  }
+
+  /** Slack's word for a refusal; empty for another failure. */
+  String word() {
+    return word;
   }
 }

@@ -33,7 +33,8 @@ public final class SlackFailures implements FailureReader {
     return new SlackFailure(
         maybeDone(word)
             ? new TargetFailure.Unanswered(message)
-            : new TargetFailure.Refused(errorOf(word), message, Optional.empty()));
+            : new TargetFailure.Refused(errorOf(word), message, Optional.empty()),
+        word);
   }
 
   /** Slack answered with another status than 200. */

@@ -121,6 +121,7 @@ class ChangedTargetTest {
             ChangedNodes.cordoned(),
             ChangedNodes.uncordoned(),
             ChangedDrains.all(),
+            ChangedPeople.all(),
             ChangedInstances.all(),
             ChangedChannels.all())
         .flatMap(List::stream)

@@ -40,7 +40,7 @@ class ShippedHandsTest {
   @Test
   void everyHandThatIsWrittenIsInTheListAndItsContractInTheCatalogue() {
     assertThat(WRITTEN)
-        .filteredOn(type -> !type.isEquivalentTo(PostMessageHand.class))
+        .filteredOn(type -> !type.getPackageName().equals(PostMessageHand.class.getPackageName()))
         .extracting(JavaClass::getName)
         .containsExactlyInAnyOrderElementsOf(
             shipped.all().stream().map(hand -> hand.getClass().getName()).toList());

@@ -64,6 +64,7 @@ import dev.tasuki.catalogue.people.CallPhone;
 import dev.tasuki.catalogue.people.CreateTicket;
 import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.catalogue.people.GetTicket;
+import dev.tasuki.catalogue.people.NotifyPeople;
 import dev.tasuki.catalogue.people.PagerEvent;
 import dev.tasuki.catalogue.people.PagerIncident;
 import dev.tasuki.catalogue.people.SendMail;
@@ -149,6 +150,7 @@ public final class StandardCatalogue {
               PagerEvent.CONTRACT,
               PagerIncident.CONTRACT,
               SendMail.CONTRACT,
+              NotifyPeople.CONTRACT,
               UpdateTicket.CONTRACT,
               DnsLookup.CONTRACT,
               HttpProbe.CONTRACT,

@@ -36,7 +36,17 @@ class SlackCommandTest {
         .contains("    url: https://tasuki.example.com/slack/commands\n")
         .contains("    request_url: https://tasuki.example.com/slack/interactivity\n")
         .contains(
-            "    - channels:history\n    - chat:write\n    - commands\n    - groups:history\n    - users:read\n");
+            """
+                - channels:history
+                - channels:manage
+                - channels:read
+                - chat:write
+                - commands
+                - groups:history
+                - groups:read
+                - groups:write
+                - users:read
+            """);
     assertThat(run.err).contains("From a manifest");
   }
 

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  */
 public final class ConfigurationReader {
   private static final String LOOPBACK = "127.0.0.1";
-  private static final SortedMap<String, Locale> LANGUAGES =
+  static final SortedMap<String, Locale> LANGUAGES =
       new TreeMap<>(Map.of("en", Locale.ENGLISH, "ja", Locale.JAPANESE));
   private static final String PAGER_API = "https://events.pagerduty.com";
   private static final int STARTER_PORT = 8080;
@@ -42,7 +42,7 @@ public final class ConfigurationReader {
   private static final int LAST_PORT = 65_535;
   private static final Pattern ADDRESS =
       Pattern.compile("(?:[^\\s:/]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})");
-  private static final ValueForm<Integer> PORT =
+  static final ValueForm<Integer> PORT =
       ValueForm.number(5, 1, LAST_PORT, "port", "write a number from 1 to " + LAST_PORT);
   private static final ValueForm<Integer> CACHED_RUNS =
       ValueForm.number(
@@ -119,7 +119,8 @@ public final class ConfigurationReader {
             in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
             in.section("storms", StormsReader::storms),
             in.section("pods", PodWorkReader::pods),
-            SystemsReader.systems(in));
+            SystemsReader.systems(in),
+            in.section("probes", ProbesReader::probes));
 
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
       in.refuse(

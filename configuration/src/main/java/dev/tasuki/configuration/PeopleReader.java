@@ -80,7 +80,8 @@ final class PeopleReader {
         name,
         in.value("slack-user", (user, _) -> slackUser(user, name)),
         in.list("tokens", "a token of " + name, token -> token(name, token)),
-        in.optional("substitute", PeopleReader::substitute));
+        in.optional("substitute", PeopleReader::substitute),
+        Contact.read(in));
   }
 
   private static Substitute substitute(Binder in) {

@@ -12,7 +12,13 @@ public enum SystemKind {
   JIRA_DATA_CENTER,
   GITHUB,
   GITLAB,
-  CODEPIPELINE;
+  CODEPIPELINE,
+  SMTP,
+  SES,
+  CONNECT,
+  TWILIO,
+  BACKSTAGE,
+  SERVICE_FILES;
 
   /** As {@code tasuki.yml} has it. */
   public String word() {

@@ -18,6 +18,8 @@ final class SystemsReader {
       Stream.of(SystemKind.values()).map(SystemKind::word).toList();
   private static final ValueForm<String> WORD = like("[!-9;-~]{1,200}", "team-a");
   private static final ValueForm<String> ENTRY = like("[a-z0-9][-a-z0-9]{0,62}", "ops");
+  private static final ValueForm<String> CONNECT_ID =
+      like("[-0-9a-f]{36}", "846ec553-a005-41c0-8341-0123456789ab");
   private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
 
   private final Binder in;
@@ -90,7 +92,55 @@ final class SystemsReader {
           aws()
               .require("account", "projects")
               .mapping("projects", like("[-\\w.@]{1,100}", "shop-release"), settings);
+      case SMTP -> smtp().sender();
+      case SES -> aws().require("account", "region").sender();
+      case CONNECT ->
+          aws()
+              .setting("instance", CONNECT_ID)
+              .setting("flow", CONNECT_ID)
+              .setting("from", Contact.PHONE)
+              .require("account", "instance", "flow", "from");
+      case TWILIO -> twilio();
+      case BACKSTAGE -> http().require("url").secret("token");
+      case SERVICE_FILES -> path("folder").require("folder");
     };
+  }
+
+  private SystemsReader smtp() {
+    setting("host", like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "smtp.example.com"))
+        .require("host")
+        .path("certificate-authority");
+    setting("tls", like("starttls|implicit|none", "starttls"), "starttls")
+        .setting("user", WORD)
+        .secret("password");
+    String tls = settings.getOrDefault("tls", "");
+    int usualPort = Map.of("implicit", 465, "none", 25).getOrDefault(tls, 587);
+    settings.put("port", in.value("port", ConfigurationReader.PORT).orElse(usualPort).toString());
+    if (in.has("password") && tls.equals("none")) {
+      in.refuse("tls", "the password would be sent unencrypted", "write starttls or implicit");
+    }
+    return in.has("user") || in.has("password") ? require("user", "password") : this;
+  }
+
+  private SystemsReader sender() {
+    in.values("domains", like("[a-z0-9][-a-z0-9.]{0,252}", "example.com"))
+        .forEach(domain -> settings.put("domains." + domain, domain));
+    return setting("from", Contact.MAIL).require("from");
+  }
+
+  /** The account logs in, unless {@code user} names an API key. */
+  private SystemsReader twilio() {
+    http(in.has("flow") ? "https://studio.twilio.com" : "https://api.twilio.com")
+        .setting("account-sid", like("AC[0-9a-f]{32}", "AC" + "0".repeat(32)))
+        .setting("flow", like("FW[0-9a-f]{32}", "FW" + "0".repeat(32)))
+        .setting("from", Contact.PHONE)
+        .secret("token")
+        .require("account-sid", "token", "from");
+    return setting("user", WORD, settings.getOrDefault("account-sid", ""));
+  }
+
+  private SystemsReader path(String key) {
+    return setting(key, (value, _) -> ValueForms.path(value, in).map(Path::toString));
   }
 
   private SystemsReader http(String usualUrl) {
@@ -101,8 +151,7 @@ final class SystemsReader {
   private SystemsReader http() {
     return setting("url", SystemsReader::address)
         .setting("proxy", SystemsReader::address)
-        .setting(
-            "certificate-authority", (value, _) -> ValueForms.path(value, in).map(Path::toString));
+        .path("certificate-authority");
   }
 
   /** A token alone is a bearer's; with a user it is the password. */

@@ -51,7 +51,8 @@ public record TasukiConfiguration(
     SortedMap<String, Freeze> freezes,
     Storms storms,
     PodWork pods,
-    NamedSystems systems) {
+    NamedSystems systems,
+    ProbeSettings probes) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     clusters = sorted(clusters);
@@ -243,9 +244,19 @@ public record TasukiConfiguration(
       String name,
       Optional<String> slackUser,
       List<Token> tokens,
-      Optional<Substitute> substitute) {
+      Optional<Substitute> substitute,
+      Contact contact) {
     public Member {
       tokens = List.copyOf(tokens);
+    }
+
+    /** One who is reached by Slack alone. */
+    public Member(
+        String name,
+        Optional<String> slackUser,
+        List<Token> tokens,
+        Optional<Substitute> substitute) {
+      this(name, slackUser, tokens, substitute, Contact.NONE);
     }
 
     /** One who is there. */

@@ -78,16 +78,26 @@ final class ValueForms {
    * there.
    */
   static ValueForm<SecretReference> secret(String key) {
+    ValueForm<String> text =
+        secret(
+            key,
+            "env:[A-Za-z_][A-Za-z0-9_]*|file:/.+",
+            "write where the secret is: env:NAME or file:/absolute/path");
+    return (value, in) -> text.read(value, in).map(SecretReference::new);
+  }
+
+  /** Likewise, for references of another form. */
+  static ValueForm<String> secret(String key, String pattern, String hint) {
     return (value, in) -> {
-      if (value.text().matches("env:[A-Za-z_][A-Za-z0-9_]*|file:/.+")) {
-        return Optional.of(new SecretReference(value.text()));
+      if (value.text().matches(pattern)) {
+        return Optional.of(value.text());
       }
       Place place = value.place();
       String where = place.line() > 0 ? " in line " + place.line() : "";
       in.refuse(
           Place.ofFile(place.file()),
           "\"%s\"%s is no reference to a secret (its value is not shown)".formatted(key, where),
-          "write where the secret is: env:NAME or file:/absolute/path");
+          hint);
       return Optional.empty();
     };
   }

@@ -10,6 +10,11 @@ public enum SlackMethod {
   CHAT_POST_EPHEMERAL("chat.postEphemeral"),
   CONVERSATIONS_HISTORY("conversations.history"),
   CONVERSATIONS_REPLIES("conversations.replies"),
+  CONVERSATIONS_CREATE("conversations.create"),
+  CONVERSATIONS_INVITE("conversations.invite"),
+  CONVERSATIONS_MEMBERS("conversations.members"),
+  CONVERSATIONS_SET_TOPIC("conversations.setTopic"),
+  USERS_CONVERSATIONS("users.conversations"),
   USERS_INFO("users.info"),
   VIEWS_OPEN("views.open");
 
@@ -30,6 +35,9 @@ public enum SlackMethod {
       case CHAT_POST_MESSAGE, CHAT_UPDATE, CHAT_POST_EPHEMERAL -> List.of("chat:write");
       case CONVERSATIONS_HISTORY, CONVERSATIONS_REPLIES ->
           List.of("channels:history", "groups:history");
+      case CONVERSATIONS_CREATE, CONVERSATIONS_INVITE, CONVERSATIONS_SET_TOPIC ->
+          List.of("channels:manage", "groups:write");
+      case CONVERSATIONS_MEMBERS, USERS_CONVERSATIONS -> List.of("channels:read", "groups:read");
       case USERS_INFO -> List.of("users:read");
       case AUTH_TEST, VIEWS_OPEN -> List.of();
     };

@@ -60,6 +60,7 @@ final class ArchitectureTest {
     "dev.tasuki.storm..",
     "dev.tasuki.switchboard..",
     "dev.tasuki.trial..",
+    "dev.tasuki.search..",
     "dev.tasuki.trigger..",
     "dev.tasuki.type..",
     "dev.tasuki.yaml.."
@@ -84,6 +85,10 @@ final class ArchitectureTest {
     "dev.tasuki.evidence..",
     "dev.tasuki.hands..",
     "dev.tasuki.helm..",
+    "dev.tasuki.knowledge..",
+    "dev.tasuki.mail..",
+    "dev.tasuki.phone..",
+    "dev.tasuki.probe..",
     "dev.tasuki.kubernetes..",
     "dev.tasuki.mesh..",
     "dev.tasuki.outbound..",

@@ -15,6 +15,7 @@ final class PhasesKeepPromise implements Rule {
       Set.of(
           "mail.send",
           "pager.event",
+          "people.notify",
           "phone.call",
           "slack.open-channel",
           "slack.post",

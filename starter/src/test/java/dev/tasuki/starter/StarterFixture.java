@@ -6,6 +6,7 @@ import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.NamedSystems;
 import dev.tasuki.configuration.PodWork;
+import dev.tasuki.configuration.ProbeSettings;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -333,7 +334,8 @@ final class StarterFixture implements AutoCloseable {
         new TreeMap<>(),
         storms,
         PodWork.NONE,
-        NamedSystems.NONE);
+        NamedSystems.NONE,
+        ProbeSettings.NONE);
   }
 
   static Keys keys() {

@@ -49,6 +49,7 @@ public final class Sentences {
                 "runs",
                 "hands",
                 "calls",
+                "probes",
                 "accounts",
                 "requests",
                 "systems",

@@ -40,11 +40,15 @@ final class FreezeCalendar {
   /** A freeze that is on, and when it ends; {@link Instant#MAX} for when it is lifted. */
   record On(Freeze freeze, Instant until) {}
 
+  List<Freeze> all(Switchboard board) {
+    Stream<Freeze> declared = board.freezes().stream().map(signed -> Freeze.of(signed.body()));
+    return Stream.concat(configured.stream(), declared).toList();
+  }
+
   /** The freeze that keeps somebody from changing something in a place now. */
   Optional<On> stopping(Switches.Change change, Target place, Switchboard board) {
     Instant now = clock.instant();
-    Stream<Freeze> declared = board.freezes().stream().map(signed -> Freeze.of(signed.body()));
-    return Stream.concat(configured.stream(), declared)
+    return all(board).stream()
         .filter(freeze -> freeze.covers(place))
         .flatMap(freeze -> freeze.endIfOn(now).map(until -> new On(freeze, until)).stream())
         .filter(on -> !passed(change, on.freeze(), now))

@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.activity.StoreEvidence;
+import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.aws.AwsFailures;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
@@ -14,6 +15,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WebUi;
+import dev.tasuki.hands.InstallationHands;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
@@ -28,7 +30,6 @@ import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.slack.Announcer;
 import dev.tasuki.slack.Mentions;
-import dev.tasuki.slack.PostMessageHand;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackFailures;
 import dev.tasuki.slack.Surroundings;
@@ -128,7 +129,8 @@ final class HandsFactory {
     PodWorks works = new PodWorks(configuration.pods(), store);
     List<EngineActivity<?, ?>> engine = new ArrayList<>();
     engine.add(new AskForPolicy(configuration));
-    engine.add(new StepTargets(configuration));
+    StepTargets places = new StepTargets(configuration);
+    engine.add(places);
     PageGroups pager =
         new PageGroups(
             configuration.pagerApi(),
@@ -144,12 +146,12 @@ final class HandsFactory {
     engine.add(new AskForSwitches(client));
     engine.add(new StoreEvidence(store));
     Optional<Slack> slack = configuration.slack();
-    Optional<PostMessageHand> posting = Optional.empty();
+    Optional<SlackApi> slackApi = Optional.empty();
     if (slack.isPresent()) {
       // Lives as long as the process; each call asks for the token anew, so that it can be rotated.
       SlackApi api =
           new SlackApi(slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL);
-      posting = Optional.of(new PostMessageHand(api, slack.get().channel()));
+      slackApi = Optional.of(api);
       Surroundings around =
           new Surroundings(
               new Mentions(configuration.people(), configuration.policy(), InstantSource.system()),
@@ -163,6 +165,13 @@ final class HandsFactory {
       engine.add(
           counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
     }
+    InstallationHands installation =
+        InstallationHands.of(
+            configuration,
+            secrets,
+            switches::freezes,
+            name -> places.run(new TargetRequest(name)),
+            slackApi);
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
     return new HandsActivity(
         ShippedHands.on(
@@ -171,7 +180,7 @@ final class HandsFactory {
                 uploads,
                 aws,
                 ParameterSecrets.of(configuration, secrets),
-                posting,
+                installation,
                 systems)
             .with(more.hands()),
         engine,

@@ -12,6 +12,7 @@ import dev.tasuki.switchboard.Pause;
 import dev.tasuki.switchboard.Switchboard;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -106,6 +107,11 @@ final class SwitchWatch implements Switches, AutoCloseable {
     PauseMemory.Believed board = memory.believe(read);
     seen = Optional.of(new Seen(board, from));
     return board;
+  }
+
+  /** All freezes, with those that are declared at this moment. */
+  List<Freeze> freezes() {
+    return freezes.all(lookNow(nanos.getAsLong()).board());
   }
 
   @Override

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import java.time.Instant;
 
-/** {@code change.freeze}: the freezes of tasuki.yml that cover the target now. */
+/** {@code change.freeze}: the freezes, of tasuki.yml or declared, that cover the target now. */
 public final class ChangeFreeze {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("change.freeze", Input.class, Output.class)
@@ -32,7 +32,7 @@ public final class ChangeFreeze {
           @Bounds(max = "512")
           String reason,
       @Describe(
-              value = "When it ends; the epoch if there is none.",
+              value = "When it ends; the epoch if there is none, or it holds until it is lifted.",
               example = "2027-01-04T00:00:00Z")
           Instant until) {}
 }

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.house;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
 import java.util.List;
 
 /**
@@ -23,7 +24,13 @@ public final class DescribeService {
   public record Input(
       @Describe(value = "Its name in the catalogue.", example = "checkout")
           @Bounds(min = "1", max = "253")
-          String name) {}
+          String name,
+      @Describe(
+              value = "A system of tasuki.yml; left out, the one that serves the target.",
+              example = "backstage")
+          @Preset("")
+          @Bounds(max = "63")
+          String system) {}
 
   public record Output(
       @Describe(value = "The catalogue knows it.", example = "true") boolean found,
@@ -46,11 +53,17 @@ public final class DescribeService {
           String users,
       @Describe(value = "Where more is said.", example = "https://catalogue.example.com/checkout")
           @Bounds(max = "2000")
-          String url) {
+          String url,
+      @Describe(
+              value = "Ids of the runbooks that the catalogue names for it.",
+              example = "[ db-failover ]")
+          @Bounds(max = "50")
+          List<String> runbooks) {
     public Output {
       dependsOn = List.copyOf(dependsOn);
       usedBy = List.copyOf(usedBy);
       partners = List.copyOf(partners);
+      runbooks = List.copyOf(runbooks);
     }
   }
 }

@@ -3,22 +3,33 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.Timing;
+import java.time.Duration;
 
 /**
- * {@code phone.call}: the fallback where nobody acknowledges a page. A person is called twice
- * rather than never: a lost attempt is repeated.
+ * {@code phone.call}: the fallback where nobody acknowledges a page. After a lost attempt the call
+ * is followed by its id; where that was lost too, a person is asked.
  */
 public final class CallPhone {
+  /** Approval fact: the number that is called. */
+  public static final String NUMBER = "number";
+
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("phone.call", Input.class, Output.class)
           .summary("Calls a person and reads a message out.")
           .risk(Risk.REVERSIBLE)
-          .repeat(Repeat.SAFE)
+          .repeat(Repeat.PROBE)
+          .timing(
+              Timing.ofChange(TargetKind.NONE)
+                  .lasting(Duration.ofMinutes(5), Duration.ofMinutes(15)))
           .needsNoUndo("A call to people stays; it changes no system.")
           .integration("telephony: place calls")
+          .approvalRestsOn(NUMBER)
           .manual("Call ${input.person}: ${input.message}")
           .build();
 
@@ -33,7 +44,13 @@ public final class CallPhone {
               value = "What is read out.",
               example = "Incident 142: checkout fails for most users.")
           @Bounds(min = "1", max = "500")
-          String message) {}
+          String message,
+      @Describe(
+              value = "A system of tasuki.yml; left out, the one that serves the target.",
+              example = "twilio")
+          @Preset("")
+          @Bounds(max = "63")
+          String system) {}
 
   public record Output(
       @Describe(value = "Somebody or something took the call.", example = "true") boolean answered,

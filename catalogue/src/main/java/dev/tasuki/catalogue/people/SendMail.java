@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
@@ -13,6 +14,9 @@ import java.util.List;
  * lost attempt a person is asked.
  */
 public final class SendMail {
+  /** Approval fact: the addresses that it goes to. */
+  public static final String RECIPIENTS = "recipients";
+
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("mail.send", Input.class, Output.class)
           .summary("Sends a mail to people.")
@@ -20,6 +24,7 @@ public final class SendMail {
           .repeat(Repeat.ASK)
           .needsNoUndo("A message to people stays; it changes no system.")
           .integration("mail: send as the address of tasuki.yml")
+          .approvalRestsOn(RECIPIENTS)
           .manual("Mail to ${input.to.join(\", \")}: ${input.subject}")
           .build();
 
@@ -37,7 +42,13 @@ public final class SendMail {
           String subject,
       @Describe(value = "The text; plain.", example = "We look into it. Next message at 10:30.")
           @Bounds(min = "1", max = "20000")
-          String body) {
+          String body,
+      @Describe(
+              value = "A system of tasuki.yml; left out, the one that serves the target.",
+              example = "relay")
+          @Preset("")
+          @Bounds(max = "63")
+          String system) {
     public Input {
       to = List.copyOf(to);
     }
@@ -46,5 +57,14 @@ public final class SendMail {
   public record Output(
       @Describe(value = "The Message-ID it was sent under.", example = "<0197b2c4@example.com>")
           @Bounds(max = "250")
-          String messageId) {}
+          String messageId,
+      @Describe(
+              value = "Persons who have no address in tasuki.yml, and got nothing.",
+              example = "[ hanako ]")
+          @Bounds(max = "100")
+          List<String> withoutAddress) {
+    public Output {
+      withoutAddress = List.copyOf(withoutAddress);
+    }
+  }
 }

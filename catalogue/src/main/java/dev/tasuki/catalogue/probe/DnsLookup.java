@@ -3,7 +3,6 @@ package dev.tasuki.catalogue.probe;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import java.util.List;
 
@@ -28,13 +27,24 @@ public final class DnsLookup {
     CNAME,
     TXT,
     NS,
-    SRV
+    SRV,
+    MX,
+    SOA,
+    CAA,
+    PTR
   }
 
   public record Input(
-      @Describe(value = "The name.", example = "shop.example.com") @Bounds(pattern = Patterns.HOST)
+      @Describe(value = "The name.", example = "shop.example.com")
+          @Bounds(pattern = "[A-Za-z0-9_]([-A-Za-z0-9_.]{0,251}[A-Za-z0-9])?")
           String name,
-      @Describe(value = "Which records.", example = "A") @Preset("A") Type type) {}
+      @Describe(value = "Which records.", example = "A") @Preset("A") Type type,
+      @Describe(
+              value = "One of `probes.resolvers` in tasuki.yml; left out, the worker's.",
+              example = "public")
+          @Preset("")
+          @Bounds(max = "63")
+          String resolver) {}
 
   public record Output(
       @Describe(value = "There are records.", example = "true") boolean found,
@@ -43,9 +53,18 @@ public final class DnsLookup {
       @Describe(value = "The shortest time to live, in seconds.", example = "60") long ttlSeconds,
       @Describe(value = "Why nothing was found; empty if something was.", example = "NXDOMAIN")
           @Bounds(max = "512")
-          String error) {
+          String error,
+      @Describe(value = "The server that answered; empty if none did.", example = "10.0.0.2:53")
+          @Bounds(max = "64")
+          String resolver,
+      @Describe(
+              value = "The names that CNAME records led to, in order.",
+              example = "[ lb.example.com ]")
+          @Bounds(max = "50")
+          List<String> aliases) {
     public Output {
       records = List.copyOf(records);
+      aliases = List.copyOf(aliases);
     }
   }
 }

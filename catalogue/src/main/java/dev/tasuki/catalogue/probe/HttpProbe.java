@@ -54,5 +54,10 @@ public final class HttpProbe {
               value = "Why there was no answer; empty if there was.",
               example = "connection refused")
           @Bounds(max = "512")
-          String error) {}
+          String error,
+      @Describe(
+              value = "Where a redirect points, without its query; it is not followed.",
+              example = "https://shop.example.com/login")
+          @Bounds(max = "512")
+          String location) {}
 }

@@ -30,7 +30,13 @@ public final class InspectTls {
       @Describe(value = "The port.", example = "443")
           @Preset("443")
           @Bounds(min = "1", max = "65535")
-          long port) {}
+          long port,
+      @Describe(
+              value = "The name to ask for and to expect; left out, `host`.",
+              example = "shop.example.com")
+          @Preset("")
+          @Bounds(pattern = "(" + Patterns.HOST + ")?")
+          String serverName) {}
 
   public record Output(
       @Describe(value = "It is trusted, is for this name, and has not ended.", example = "true")
@@ -51,9 +57,37 @@ public final class InspectTls {
               value = "What is wrong with it; empty if nothing is.",
               example = "certificate has expired")
           @Bounds(max = "512")
-          String error) {
+          String error,
+      @Describe(
+              value = "Whole days until it ends; below 0 once it has, 0 if none was shown.",
+              example = "28")
+          long daysLeft,
+      @Describe(
+              value =
+                  "Why a client refuses: `expired`, `not-yet-valid`, `wrong-name`, `self-signed`, `unknown-authority`, `incomplete-chain` or `no-handshake`.",
+              example = "[ expired ]")
+          @Bounds(max = "7")
+          List<String> reasons,
+      @Describe(
+              value = "What the server showed, its own certificate first.",
+              example = "[ { subject: CN=shop.example.com } ]")
+          @Bounds(max = "10")
+          List<ChainCertificate> chain,
+      @Describe(value = "The version of TLS; empty if the handshake failed.", example = "TLSv1.3")
+          @Bounds(max = "16")
+          String protocol) {
     public Output {
       names = List.copyOf(names);
+      reasons = List.copyOf(reasons);
+      chain = List.copyOf(chain);
     }
   }
+
+  /** One certificate of a chain. */
+  public record ChainCertificate(
+      @Describe(value = "Whose it is.", example = "CN=shop.example.com") @Bounds(max = "512")
+          String subject,
+      @Describe(value = "Who issued it.", example = "CN=Example CA") @Bounds(max = "512")
+          String issuer,
+      @Describe(value = "When it ends.", example = "2027-01-22T08:00:00Z") Instant notAfter) {}
 }

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Secret;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -26,9 +27,9 @@ public final class SqlProbe {
   private SqlProbe() {}
 
   public record Input(
-      @Describe(value = "`postgres` or `mysql`.", example = "postgres")
+      @Describe(value = "`postgres`, `mysql` or `sqlserver`.", example = "postgres")
           @Constant
-          @Bounds(pattern = "postgres|mysql")
+          @Bounds(pattern = "postgres|mysql|sqlserver")
           String engine,
       @Describe(value = "Name or address.", example = "db.example.com")
           @Bounds(pattern = Patterns.HOST)
@@ -51,7 +52,11 @@ public final class SqlProbe {
           @Preset("select 1")
           @Bounds(min = "1", max = "2000")
           String query,
-      @Describe(value = "Also try to write.", example = "true") @Preset("false") boolean write) {}
+      @Describe(value = "Also try to write.", example = "true") @Preset("false") boolean write,
+      @Describe(value = "How long all of it may take.", example = "10s")
+          @Preset("10s")
+          @Bounds(min = "2s", max = "15s")
+          Duration timeout) {}
 
   public record Output(
       @Describe(value = "It answered, and could be written to if that was asked.", example = "true")
@@ -70,7 +75,8 @@ public final class SqlProbe {
           List<Map<String, String>> rows,
       @Describe(value = "What went wrong; empty if nothing did.", example = "connection refused")
           @Bounds(max = "512")
-          String error) {
+          String error,
+      @Describe(value = "Rows were left out.", example = "false") boolean truncated) {
     public Output {
       rows = List.copyOf(rows);
     }

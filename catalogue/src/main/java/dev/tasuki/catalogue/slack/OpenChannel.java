@@ -15,6 +15,9 @@ import java.util.List;
  * it already stay.
  */
 public final class OpenChannel {
+  /** Approval fact: the Slack users who are let in. */
+  public static final String INVITED = "invited";
+
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("slack.open-channel", Input.class, Output.class)
           .summary("Opens a Slack channel for an incident and invites people.")
@@ -25,7 +28,9 @@ public final class OpenChannel {
               List.of(
                   new Permission.SlackScope("channels:manage"),
                   new Permission.SlackScope("groups:write"),
-                  new Permission.SlackScope("channels:read")))
+                  new Permission.SlackScope("channels:read"),
+                  new Permission.SlackScope("groups:read")))
+          .approvalRestsOn(INVITED)
           .manual("Open the channel ${input.name} in Slack")
           .build();
 
@@ -63,5 +68,14 @@ public final class OpenChannel {
               value = "Where it is shown.",
               example = "https://slack.com/app_redirect?channel=C012AB3CD")
           @Bounds(max = "2000")
-          String url) {}
+          String url,
+      @Describe(
+              value = "Persons who have no Slack user, or whom Slack would not let in.",
+              example = "[ hanako ]")
+          @Bounds(max = "100")
+          List<String> notInvited) {
+    public Output {
+      notInvited = List.copyOf(notInvited);
+    }
+  }
 }

@@ -8,17 +8,31 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /** What the installed app may do, by Slack's scopes; a public channel is one that it may read. */
 final class Scopes {
   private static final Map<String, String> NEEDED =
-      Map.of(
-          "chat.postMessage", "chat:write",
-          "chat.update", "chat:write",
-          "chat.postEphemeral", "chat:write",
-          "conversations.history", "channels:history",
-          "conversations.replies", "channels:history",
-          "users.info", "users:read");
+      Map.ofEntries(
+          Map.entry("chat.postMessage", "chat:write"),
+          Map.entry("chat.update", "chat:write"),
+          Map.entry("chat.postEphemeral", "chat:write"),
+          Map.entry("conversations.history", "channels:history"),
+          Map.entry("conversations.replies", "channels:history"),
+          Map.entry("users.info", "users:read"),
+          Map.entry("conversations.create", "channels:manage"),
+          Map.entry("conversations.invite", "channels:manage"),
+          Map.entry("conversations.setTopic", "channels:manage"),
+          Map.entry("conversations.members", "channels:read"),
+          Map.entry("users.conversations", "channels:read"));
 
   private final Set<String> given =
       new ConcurrentSkipListSet<>(
-          Set.of("chat:write", "channels:history", "groups:history", "commands", "users:read"));
+          Set.of(
+              "chat:write",
+              "channels:history",
+              "groups:history",
+              "commands",
+              "users:read",
+              "channels:manage",
+              "channels:read",
+              "groups:read",
+              "groups:write"));
 
   void take(String scope) {
     given.remove(scope);

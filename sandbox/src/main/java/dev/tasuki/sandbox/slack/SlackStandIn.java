@@ -55,7 +55,13 @@ public final class SlackStandIn implements AutoCloseable {
     this.workspace = new Workspace(options.clock());
     this.calls = new StarterCalls(options.signingSecret(), options.clock());
     this.gestures = new Gestures(workspace, calls, options);
-    WebApi api = new WebApi(workspace, options.team(), options.channel(), options.users());
+    WebApi api =
+        new WebApi(
+            workspace,
+            options.team(),
+            options.channel(),
+            options.users(),
+            new OpenedChannels(options));
     this.server = new SlackServer(this, options, workspace, api, holds, throttle, scopes);
   }
 

@@ -17,8 +17,15 @@ final class WebApi {
   private final String team;
   private final String channel;
   private final List<SlackUser> users;
+  private final OpenedChannels opened;
 
-  WebApi(Workspace workspace, String team, String channel, List<SlackUser> users) {
+  WebApi(
+      Workspace workspace,
+      String team,
+      String channel,
+      List<SlackUser> users,
+      OpenedChannels opened) {
+    this.opened = opened;
     this.workspace = workspace;
     this.team = team;
     this.channel = channel;
@@ -49,6 +56,15 @@ final class WebApi {
   }
 
   Map<String, Object> call(String method, SortedMap<String, String> in) throws Refusal {
+    String named = in.getOrDefault("channel", "");
+    return opened
+        .messages(named)
+        .map(there -> new WebApi(there, team, named, users, opened))
+        .orElse(this)
+        .answer(method, in);
+  }
+
+  private Map<String, Object> answer(String method, SortedMap<String, String> in) throws Refusal {
     return switch (method) {
       case "auth.test" -> ok("team_id", team, "user_id", "U0TASUKI", "bot_id", "B0TASUKI");
       case "chat.postMessage" -> post(in);
@@ -58,7 +74,7 @@ final class WebApi {
       case "conversations.replies" -> replies(in);
       case "views.open" -> open(in);
       case "users.info" -> user(in);
-      default -> throw new Refusal("unknown_method");
+      default -> opened.call(method, in);
     };
   }
 
@@ -240,7 +256,7 @@ final class WebApi {
     return json;
   }
 
-  private static Map<String, Object> ok(Object... pairs) {
+  static Map<String, Object> ok(Object... pairs) {
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("ok", true);
     for (int i = 0; i < pairs.length; i += 2) {
@@ -249,13 +265,12 @@ final class WebApi {
     return answer;
   }
 
-  private static boolean flag(SortedMap<String, String> in, String name) {
+  static boolean flag(SortedMap<String, String> in, String name) {
     String value = in.getOrDefault(name, "");
     return value.equals("1") || value.equals("true");
   }
 
-  private static int number(SortedMap<String, String> in, String name, int otherwise)
-      throws Refusal {
+  static int number(SortedMap<String, String> in, String name, int otherwise) throws Refusal {
     String value = in.getOrDefault(name, "");
     if (value.isEmpty()) {
       return otherwise;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class PostMessageTest {
   /** Records how many messages stood in the channel at each fence. */
-  private record RecordingAttempt(ActionCall call, SlackStandIn slack, List<Integer> fences)
+  record RecordingAttempt(ActionCall call, SlackStandIn slack, List<Integer> fences)
       implements Attempt {
     @Override
     public void fence() {
@@ -44,7 +44,7 @@ class PostMessageTest {
     }
   }
 
-  private static RecordingAttempt attempt(SlackFixture fixture, int group) {
+  static RecordingAttempt attempt(SlackFixture fixture, int group) {
     ActionCall call =
         new ActionCall(
             new TreeMap<>(),

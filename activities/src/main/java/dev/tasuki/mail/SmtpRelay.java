@@ -1,0 +1,158 @@
+package dev.tasuki.mail;
+
+import com.google.common.base.Throwables;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.AuditIds;
+import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.configuration.NamedSystem;
+import dev.tasuki.outbound.AddressGuard;
+import dev.tasuki.outbound.Authorities;
+import dev.tasuki.outbound.BoundedSockets;
+import dev.tasuki.outbound.KnownSecrets;
+import dev.tasuki.outbound.OutsideText;
+import dev.tasuki.outbound.SystemClient;
+import dev.tasuki.outbound.SystemFailure;
+import dev.tasuki.problem.RunbookError;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Authenticator;
+import jakarta.mail.MessagingException;
+import jakarta.mail.PasswordAuthentication;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import javax.net.ssl.X509TrustManager;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+
+/** Hands one mail to an SMTP server, once: for all of its recipients, or for none. */
+final class SmtpRelay {
+  private final NamedSystem system;
+  private final AddressGuard guard;
+  private final Duration limit;
+  private final String user;
+  private final String password;
+  private final X509TrustManager trust;
+
+  private enum Stage {
+    CONNECTING,
+    SENDING,
+    ACCEPTED
+  }
+
+  SmtpRelay(SystemClient client, AddressGuard guard) {
+    this.system = client.system();
+    this.guard = guard;
+    this.limit = client.limit();
+    this.user = system.setting("user").orElse("");
+    this.password = user.isEmpty() ? "" : client.secret("password");
+    this.trust = Authorities.trusting(system.setting("certificate-authority").map(Path::of));
+  }
+
+  /** Gives the Message-ID. */
+  String send(PlainMail mail, Attempt attempt) {
+    MimeMessage message = mail.mime();
+    String host = system.required("host");
+    Stage stage = Stage.CONNECTING;
+    try (Socket plain =
+            new BoundedSockets(guard, host, Integer.parseInt(system.required("port")), limit)
+                .open();
+        SMTPTransport transport = new SMTPTransport(session(mail), null)) {
+      transport.connect(
+          system.required("tls").equals("implicit")
+              ? Authorities.secure(plain, host, trust)
+              : plain);
+      attempt.fence();
+      stage = Stage.SENDING;
+      transport.sendMessage(message, message.getAllRecipients());
+      stage = Stage.ACCEPTED;
+    } catch (IOException | MessagingException e) {
+      switch (stage) {
+        case CONNECTING -> throw new SystemFailure(notConnected(e));
+        case SENDING -> throw new SystemFailure(notAccepted(e, mail));
+        case ACCEPTED -> {
+          // Only the goodbye failed.
+        }
+      }
+    }
+    return mail.messageId();
+  }
+
+  private Session session(PlainMail mail) {
+    Properties settings = new Properties();
+    settings.putAll(
+        Map.of(
+            "mail.smtp.localhost", PlainMail.domainOf(mail.from()),
+            "mail.smtp.auth", Boolean.toString(!user.isEmpty()),
+            "mail.smtp.quitwait", "false",
+            "mail.smtp.starttls.required",
+                Boolean.toString(system.required("tls").equals("starttls")),
+            "mail.smtp.ssl.checkserveridentity", "true",
+            "mail.smtp.ssl.socketFactory", Authorities.sockets(trust)));
+    return Session.getInstance(
+        settings,
+        new Authenticator() {
+          @Override
+          protected PasswordAuthentication getPasswordAuthentication() {
+            return new PasswordAuthentication(user, password);
+          }
+        });
+  }
+
+  private TargetFailure notConnected(Exception failure) {
+    // What a server says to a login may repeat it, so it is not quoted.
+    return failure instanceof AuthenticationFailedException
+            && String.valueOf(failure.getMessage()).startsWith("5")
+        ? new TargetFailure.Refused(
+            RunbookError.TARGET_DENIED,
+            "the system \"%s\" denies the login; check its user and password in tasuki.yml"
+                .formatted(system.name()),
+            Optional.empty())
+        : new TargetFailure.Unsent(
+            "no SMTP session with the system \"%s\" began; check that it runs, and its host, port and tls in tasuki.yml. The cause: %s"
+                .formatted(system.name(), said(Throwables.getRootCause(failure))));
+  }
+
+  private TargetFailure notAccepted(Exception failure, PlainMail mail) {
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      int code =
+          switch (cause) {
+            case SMTPSendFailedException refused -> refused.getReturnCode();
+            case SMTPAddressFailedException refused -> refused.getReturnCode();
+            case Throwable _ -> 0;
+          };
+      if (code >= 400 && code < 600) {
+        AuditIds.refused();
+        return new TargetFailure.Refused(
+            code < 500 ? RunbookError.TARGET_TRANSIENT : RunbookError.TARGET_INVALID,
+            "the system \"%s\" took the mail for nobody; check the recipients and the server. It said: %s"
+                .formatted(system.name(), said(cause)),
+            Optional.empty());
+      }
+    }
+    return new TargetFailure.Unanswered(
+        "the system \"%s\" did not say whether it took the mail; look for %s in its log"
+            .formatted(system.name(), mail.messageId()));
+  }
+
+  private String said(Throwable cause) {
+    KnownSecrets secrets =
+        new KnownSecrets(
+            password.isEmpty()
+                ? List.of()
+                : List.of(
+                    password, "\0" + user + "\0" + password, user + "\0" + user + "\0" + password));
+    return OutsideText.line(
+        secrets.removedFrom(
+            Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName())),
+        300);
+  }
+}

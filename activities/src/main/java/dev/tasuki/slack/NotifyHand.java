@@ -1,0 +1,68 @@
+package dev.tasuki.slack;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.people.NotifyPeople;
+import dev.tasuki.catalogue.people.NotifyPeople.Input;
+import dev.tasuki.catalogue.slack.PostMessage;
+import dev.tasuki.catalogue.slack.PostMessage.Output;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.people.Addressees;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Mentions people in one message, each before the text in their language. */
+public record NotifyHand(PostMessageHand posting, Addressees people)
+    implements PreparingHand<Input, Output> {
+  /** More mentions would not fit into one message beside the longest texts. */
+  private static final int MOST_PEOPLE = 100;
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return NotifyPeople.CONTRACT;
+  }
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    List<Member> members = people.of(input.to(), attempt.call().target());
+    if (members.isEmpty() || members.size() > MOST_PEOPLE) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID,
+          "\"to\" names %d people, expected 1 to %d; name other groups, or use slack.post"
+              .formatted(members.size(), MOST_PEOPLE));
+    }
+    Map<String, List<String>> readers = new LinkedHashMap<>();
+    for (Member member : members) {
+      String text =
+          people.readsJapanese(member) && !input.ja().isBlank() ? input.ja() : input.text();
+      readers
+          .computeIfAbsent(text, _ -> new ArrayList<>())
+          .add(
+              member
+                  .slackUser()
+                  .map(user -> "<@" + user + ">")
+                  .orElseGet(() -> SlackText.line(member.name(), 24)));
+    }
+    List<Block> blocks = new ArrayList<>();
+    readers.forEach(
+        (text, mentions) -> {
+          blocks.add(Block.Section.of(String.join(" ", mentions)));
+          blocks.add(Block.Section.of(SlackText.lines(text, Block.Section.LONGEST)));
+        });
+    String preview =
+        SlackText.lines(String.join("\n", readers.keySet()), SlackMessage.LONGEST_TEXT);
+    return posting.prepare(input.channel(), SlackMessage.of(preview, blocks), attempt);
+  }
+
+  @Override
+  public ProbeAnswer probe(Input input, Attempt lost) {
+    return posting.probe(new PostMessage.Input(input.channel(), input.text()), lost);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.tasuki.catalogue.people;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.slack.PostMessage;
+import java.util.List;
+
+/**
+ * {@code people.notify}: one message in Slack that mentions people, each before the text in the
+ * language that tasuki.yml gives them. After a lost attempt it is looked for, as {@link
+ * PostMessage} is.
+ */
+public final class NotifyPeople {
+  public static final ActionContract<Input, PostMessage.Output> CONTRACT =
+      ActionContract.change("people.notify", Input.class, PostMessage.Output.class)
+          .summary("Tells people something in Slack, each in their language.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.PROBE)
+          .timing(PostMessage.CONTRACT.timing())
+          .inverse(PostMessage.CONTRACT.inverse())
+          .permissions(PostMessage.CONTRACT.permissions())
+          .approvalRestsOn(PostMessage.CHANNEL)
+          .manual("Tell ${input.to.join(\", \")}: ${input.text}")
+          .build();
+
+  private NotifyPeople() {}
+
+  public record Input(
+      @Describe(
+              value = "Persons and groups of tasuki.yml.",
+              example = "[ \"@sre-oncall\", hanako ]")
+          @Bounds(min = "1", max = "50")
+          List<String> to,
+      @Describe(value = "The text; plain.", example = "Checkout works again.")
+          @Bounds(min = "1", max = "1500")
+          String text,
+      @Describe(
+              value = "The text for those who read Japanese; left out, they get `text`.",
+              example = "決済は復旧しました。")
+          @Preset("")
+          @Bounds(max = "1500")
+          String ja,
+      @Describe(
+              value = "Id of the channel; left out, the one that tasuki.yml announces runs in.",
+              example = "C012AB3CD")
+          @Preset("")
+          @Bounds(pattern = "([CG][A-Z0-9]{2,20})?")
+          String channel) {
+    public Input {
+      to = List.copyOf(to);
+    }
+  }
+}

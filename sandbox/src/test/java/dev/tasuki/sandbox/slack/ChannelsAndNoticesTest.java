@@ -1,0 +1,115 @@
+package dev.tasuki.sandbox.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.people.NotifyPeople;
+import dev.tasuki.catalogue.slack.OpenChannel;
+import dev.tasuki.configuration.Contact;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.people.Addressees;
+import dev.tasuki.slack.NotifyHand;
+import dev.tasuki.slack.OpenChannelHand;
+import dev.tasuki.slack.PostMessageHand;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ChannelsAndNoticesTest {
+  private static final OpenChannel.Input INCIDENT =
+      new OpenChannel.Input(
+          "inc-1", true, List.of("@sre", "left", "nobody"), "<!channel> " + "&".repeat(200));
+
+  @AutoClose private final SlackFixture fixture;
+  private final Addressees people;
+
+  ChannelsAndNoticesTest() throws IOException {
+    fixture = new SlackFixture();
+    Contact japanese =
+        new Contact(Optional.empty(), Optional.empty(), Optional.of(Locale.JAPANESE));
+    Map<String, Member> members =
+        Map.of(
+            "alice",
+                new Member(
+                    "alice",
+                    Optional.of(SlackFixture.ALICE),
+                    List.of(),
+                    Optional.empty(),
+                    japanese),
+            "bob", new Member("bob", Optional.of(SlackFixture.BOB), List.of()),
+            "left", new Member("left", Optional.of("U0LEFT"), List.of()),
+            "nobody", new Member("nobody", Optional.empty(), List.of()));
+    people =
+        new Addressees(
+            new People(
+                new TreeMap<>(members),
+                new TreeMap<>(Map.of("@sre", new Group("@sre", List.of("alice", "bob"))))),
+            Locale.ENGLISH,
+            InstantSource.system());
+  }
+
+  private OpenChannel.Output open(OpenChannel.Input input) {
+    return new OpenChannelHand(fixture.api, people)
+        .act(input, PostMessageTest.attempt(fixture, 1))
+        .output();
+  }
+
+  @Test
+  void afterALostAnswerAndARateLimitTheSameChannelIsCompleted() {
+    Holds.Hold hold = fixture.slack.hold("conversations.create", SlackMoment.BEFORE_ANSWER);
+    assertThatThrownBy(() -> open(INCIDENT))
+        .hasMessageContaining("no answer to conversations.create");
+    hold.release();
+    fixture.slack.throttle("conversations.invite", 1, 7);
+    assertThatThrownBy(() -> open(INCIDENT)).hasMessageContaining("wait 7 s");
+    assertThat(open(INCIDENT))
+        .extracting("changed", "notInvited")
+        .containsExactly(true, List.of("left", "nobody"));
+    assertThat(open(INCIDENT).changed()).isFalse();
+    assertThat(List.of("conversations.create", "conversations.setTopic"))
+        .allMatch(method -> fixture.slack.count(method) == 1);
+    assertThat(fixture.slack.calls().toString()).contains("&lt;!channel&gt;");
+  }
+
+  @Test
+  void aChannelThatIsPublicOrNotTheAppsIsNotTaken() {
+    for (int i = 3; i > 0; i--) {
+      open(new OpenChannel.Input("inc-" + i, false, List.of(), ""));
+    }
+    assertThatThrownBy(() -> open(INCIDENT)).hasMessageContaining("restricted: true");
+    assertThatThrownBy(() -> open(new OpenChannel.Input("ops", false, List.of("bob"), "")))
+        .hasMessageContaining("invite the app");
+    assertThat(fixture.slack.count("conversations.invite")).isZero();
+  }
+
+  @Test
+  void eachPersonIsMentionedBeforeTheirLanguageInOneMessageThatIsFoundAgain() {
+    NotifyHand hand =
+        new NotifyHand(new PostMessageHand(fixture.api, SlackFixture.CHANNEL), people);
+    NotifyPeople.Input input =
+        new NotifyPeople.Input(
+            List.of("@sre", "nobody"),
+            "Over <!here>" + "&".repeat(1_400),
+            "復旧" + "*".repeat(1_400),
+            "");
+    Attempt attempt = PostMessageTest.attempt(fixture, 1);
+    assertThat(hand.probe(input, attempt)).isInstanceOf(ProbeAnswer.DidNotHappen.class);
+    hand.act(input, attempt);
+    assertThat(fixture.slack.messages())
+        .singleElement()
+        .extracting(ChannelMessage::blocks)
+        .asString()
+        .containsSubsequence("<@U0ALICE>", "復旧", "<@U0BOB> nobody", "Over &lt;!here&gt;");
+    assertThat(hand.probe(input, attempt)).isInstanceOf(ProbeAnswer.Happened.class);
+  }
+}
