@@ -27,6 +27,12 @@ RENAMED = {
     "sns AddPermissionInput ActionName": "ActionNames",
 }
 
+# Optional in the model, but with this SDK nothing else names what is to be changed.
+REQUIRED = {
+    "FailoverDBClusterMessage DBClusterIdentifier",
+    "TerminateInstanceInAutoScalingGroupType InstanceId",
+}
+
 # AWS does not mark every secret as sensitive. The reviewed table corrects both.
 SECRET_NAME = re.compile(
     "(passwords?|passphrase|userdata|clientsecret|(private|secretaccess|preshared|auth)key"
@@ -181,7 +187,7 @@ class Reduction:
             for api_name, member in shape["members"].items():
                 renamed = RENAMED.get(f"{self.service} {name} {api_name}")
                 if found := self.in_sdk(renamed or api_name, shape, in_sdk):
-                    required = api_name in shape.get("required", [])
+                    required = api_name in shape.get("required", []) or f"{name} {api_name}" in REQUIRED
                     members.append({**self.member(api_name, member, *found), "renamed": renamed, "required": required})
         else:
             members.extend(self.member(key, shape[key], key, model_class) for key in ("member", "key", "value") if key in shape)

@@ -109,7 +109,9 @@ final class ActionsPage {
 
   private static String variants(
       ActionContract<?, ?> contract, ContractSchema schema, RecordTables records) {
-    boolean elsewhere = contract.name().equals("aws.call");
+    if (contract.name().equals("aws.call")) {
+      return "\nThe operations, their fields and their risk: [%s](%s).\n".formatted(OPERATIONS, OPERATIONS);
+    }
     boolean same =
         contract.variants().all().stream().allMatch(variant -> variant.answer().isEmpty());
     StringBuilder text = new StringBuilder();
@@ -118,17 +120,13 @@ final class ActionsPage {
       schema.outputs().forEach(output -> text.append(Rows.output("", output, records)));
       text.append(facts(contract.approvalFacts()));
     }
-    if (elsewhere) {
-      text.append(
-          "\nWhat each operation takes and answers: [%s](%s).\n".formatted(OPERATIONS, OPERATIONS));
-    }
     text.append(
         "\n| %s | risk | after a lost attempt | undo | answer | needs |\n"
             .formatted(String.join(", ", contract.variants().by())));
     text.append("| --- | --- | --- | --- | --- | --- |\n");
     contract.variants().all().stream()
         .map(contract::facts)
-        .forEach(facts -> text.append(variant(contract, facts, same, elsewhere, records)));
+        .forEach(facts -> text.append(variant(contract, facts, same, records)));
     contract
         .variants()
         .open()
@@ -149,14 +147,13 @@ final class ActionsPage {
       ActionContract<?, ?> contract,
       ContractFacts facts,
       boolean same,
-      boolean elsewhere,
       RecordTables records) {
     String chosen =
         contract.variants().by().stream()
             .map(name -> "`" + facts.constants().getOrDefault(name, "") + "`")
             .collect(Collectors.joining(", "));
     String answer =
-        same ? "as above" : elsewhere ? Rows.names(facts.schema().outputs()) : records.name(facts);
+        same ? "as above" : records.name(facts);
     return "| %s | `%s` | `%s` | %s | %s | %s |\n"
         .formatted(
             chosen,

@@ -32,7 +32,7 @@ class ReferencePagesTest {
 
   @Test
   void theOperationsPageSaysWhatTheContractsSay() throws IOException {
-    same(ActionsPage.OPERATIONS, OperationsPage.text(StandardCatalogue.get()));
+    same(ActionsPage.OPERATIONS, OperationsPage.text());
   }
 
   @Test

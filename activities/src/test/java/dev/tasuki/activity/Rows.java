@@ -81,14 +81,6 @@ final class Rows {
     return type instanceof ValueType.Listing ? "[]." : ".";
   }
 
-  static String names(List<Output> outputs) {
-    return outputs.isEmpty()
-        ? "nothing"
-        : outputs.stream()
-            .map(output -> "`" + output.name() + "`")
-            .collect(Collectors.joining(", "));
-  }
-
   private static String described(List<String> parts, String example) {
     List<String> all = new ArrayList<>(parts);
     if (!example.contains("…")) {

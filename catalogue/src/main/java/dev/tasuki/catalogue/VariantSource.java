@@ -20,6 +20,11 @@ public interface VariantSource {
         .toList();
   }
 
+  /** How to find the values beside these, where they are too many for a message. */
+  default Optional<String> lookUp(SortedMap<String, String> beside) {
+    return Optional.empty();
+  }
+
   /** Why the action does not do this, although each of the {@link #values} is known. */
   default Optional<String> refusal(SortedMap<String, String> chosen) {
     return Optional.empty();

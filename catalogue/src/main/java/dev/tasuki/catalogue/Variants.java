@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
             value.get(),
             known,
             beside(chosen),
-            open.map(Open::otherwise),
+            open.map(Open::otherwise).or(() -> source.lookUp(chosen).filter(_ -> NearestName.of(value.get(), known).isEmpty())),
             Optional.empty());
       }
       chosen.put(input, value.get());

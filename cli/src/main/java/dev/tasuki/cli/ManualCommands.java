@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.catalogue.aws.operation.AwsNames;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.expression.Bindings;
@@ -66,44 +65,10 @@ final class ManualCommands {
   }
 
   private String awsOptions(SortedMap<String, Object> with) {
-    String service = String.valueOf(with.get("service"));
-    StringBuilder options = new StringBuilder();
-    if (known(with.getOrDefault("params", Map.of())) instanceof Map<?, ?> params) {
-      params.forEach(
-          (name, value) ->
-              options.append(option(AwsNames.option(service, name), withApiNames(service, value))));
-    }
-    return options.toString();
+    return AwsCliOptions.of(String.valueOf(with.get("service")), String.valueOf(with.get("operation")), known(with.getOrDefault("params", Map.of())));
   }
 
-  private static Object withApiNames(String service, Object tree) {
-    return switch (tree) {
-      case Map<?, ?> map -> {
-        SortedMap<String, Object> named = new TreeMap<>();
-        map.forEach(
-            (name, value) ->
-                named.put(AwsNames.field(service, name.toString()), withApiNames(service, value)));
-        yield named;
-      }
-      case List<?> list -> list.stream().map(one -> withApiNames(service, one)).toList();
-      default -> tree;
-    };
-  }
-
-  private static String option(String name, Object value) {
-    return switch (value) {
-      case Boolean on -> on ? " --" + name : " --no-" + name;
-      case List<?> list when list.stream().noneMatch(ManualCommands::nested) ->
-          " --"
-              + name
-              + list.stream()
-                  .map(one -> " " + quoted(String.valueOf(one)))
-                  .collect(Collectors.joining());
-      default -> " --" + name + " " + quoted(nested(value) ? Json.write(value) : value.toString());
-    };
-  }
-
-  private static boolean nested(Object value) {
+  static boolean nested(Object value) {
     return value instanceof Map || value instanceof List;
   }
 

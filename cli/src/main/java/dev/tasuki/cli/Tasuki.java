@@ -63,6 +63,7 @@ import picocli.CommandLine.Spec;
       DiffCommand.class,
       RunbooksCommand.class,
       DescribeCommand.class,
+      OperationsCommand.class,
       PermissionsCommand.class,
       PlanCommand.class,
       StartCommand.class,

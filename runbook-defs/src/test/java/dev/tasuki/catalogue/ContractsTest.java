@@ -58,6 +58,11 @@ class ContractsTest {
     return outputs.stream().flatMap(one -> Stream.concat(Stream.of(one), outputs(one.fields())));
   }
 
+  /** Many fields of AWS's models have no bounds; requests and answers have them as a whole. */
+  private static boolean isBoundedByAws(ContractFacts facts, Input input) {
+    return facts.action().equals("aws.call") && !facts.schema().inputs().contains(input);
+  }
+
   private static boolean grows(ValueType type) {
     return type instanceof ValueType.Text
         || type instanceof ValueType.Listing
@@ -83,7 +88,7 @@ class ContractsTest {
                     assertThat(input.name()).matches(CAMEL_CASE);
                     assertThat(input.description()).as(input.name()).endsWith(".");
                     assertThat(input.example()).as(input.name()).isNotEmpty();
-                    if (grows(input.type())) {
+                    if (grows(input.type()) && !isBoundedByAws(facts, input)) {
                       assertThat(
                               input.max().isPresent()
                                   || input.pattern().isPresent()
@@ -105,7 +110,7 @@ class ContractsTest {
                     assertThat(output.name()).matches(CAMEL_CASE);
                     assertThat(output.description()).as(output.name()).endsWith(".");
                     assertThat(output.example()).as(output.name()).isNotEmpty();
-                    if (grows(output.type())) {
+                    if (grows(output.type()) && !facts.action().equals("aws.call")) {
                       assertThat(output.max()).as(output.name() + " is bounded").isPresent();
                     }
                   });

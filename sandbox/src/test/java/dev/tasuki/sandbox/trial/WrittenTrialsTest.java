@@ -25,6 +25,7 @@ final class WrittenTrialsTest {
   private static final List<Path> FOLDERS =
       List.of(
           Path.of("src/test/resources/dev/tasuki/sandbox/trial/whole"),
+          Path.of("src/test/resources/dev/tasuki/sandbox/trial/operations"),
           Path.of("../runbook-defs/src/test/resources/runbooks/six"));
 
   /**

@@ -56,6 +56,12 @@ public final class Operations implements VariantSource {
   }
 
   @Override
+  public Optional<String> lookUp(SortedMap<String, String> beside) {
+    String command = "tasuki operations " + beside.getOrDefault(SERVICE, "");
+    return Optional.of("\"%s\" lists all that are known".formatted(command.strip()));
+  }
+
+  @Override
   public Optional<String> refusal(SortedMap<String, String> chosen) {
     return service(chosen).row(chosen.getOrDefault(OPERATION, "")).refused();
   }

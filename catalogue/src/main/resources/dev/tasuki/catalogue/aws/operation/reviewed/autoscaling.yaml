@@ -6,12 +6,12 @@ changes:
     risk: disruptive
     repeat: safe
     look: group
-    facts: { desiredCapacity: "result.autoScalingGroups.map(g, g.desiredCapacity)" }
+    facts: { desiredCapacity: "sum(result.autoScalingGroups.map(g, g.desiredCapacity))" }
   UpdateAutoScalingGroup:
     risk: disruptive
     repeat: safe
     look: group
-    facts: { bounds: "result.autoScalingGroups.map(g, [g.minSize, g.maxSize])" }
+    facts: { bounds: "flatten(result.autoScalingGroups.map(g, [g.minSize, g.maxSize]))" }
   SetInstanceProtection: { risk: reversible, repeat: safe }
   SuspendProcesses:
     risk: disruptive

@@ -33,7 +33,7 @@ changes:
     repeat: safe
     look: instances
     facts:
-      volumesDeleted: result.reservations.map(r, r.instances.map(i, i.blockDeviceMappings.filter(b, b.ebs.deleteOnTermination).map(b, b.ebs.volumeId)).flatten()).flatten().sort()
+      volumesDeleted: sort(flatten(result.reservations.map(r, flatten(r.instances.map(i, i.blockDeviceMappings.filter(b, b.ebs.deleteOnTermination).map(b, b.ebs.volumeId))))))
   ModifyInstanceAttribute: { risk: dangerous, repeat: safe }
   ModifyLaunchTemplate: { risk: disruptive, repeat: token }
   CreateCapacityReservation: { risk: disruptive, repeat: ask }
@@ -45,7 +45,7 @@ changes:
     risk: disruptive
     repeat: probe
     look: volume
-    facts: { size: "result.volumes.map(v, v.size)", type: "result.volumes.map(v, v.volumeType)" }
+    facts: { size: "result.volumes[0].size", type: "result.volumes[0].volumeType" }
     probe:
       look: modifications
       happened: >-
@@ -61,7 +61,7 @@ changes:
     risk: dangerous
     repeat: probe
     look: volume
-    facts: { instances: "result.volumes.map(v, v.attachments.map(a, a.instanceId)).flatten().sort()" }
+    facts: { instances: "sort(flatten(result.volumes.map(v, v.attachments.map(a, a.instanceId))))" }
     probe:
       happened: result.volumes.exists(v, v.attachments.all(a, a.state in ['detaching', 'detached']))
       not-happened: result.volumes.exists(v, size(v.attachments) == 1 && v.attachments.all(a, a.state == 'attached' && a.attachTime < since && (!has(params.instanceId) || a.instanceId == params.instanceId)))
@@ -72,7 +72,7 @@ changes:
     repeat: safe
     done: [InvalidVolume.NotFound]
     look: volume
-    facts: { size: "result.volumes.map(v, v.size)" }
+    facts: { size: "result.volumes[0].size" }
   CreateSnapshot:
     risk: reversible
     repeat: probe
@@ -117,31 +117,31 @@ changes:
     risk: dangerous
     repeat: safe
     look: interface
-    facts: { instance: "result.networkInterfaces.map(n, n.attachment.instanceId)" }
+    facts: { instance: "result.networkInterfaces[0].attachment.instanceId" }
   # "Already exists" does not mean done for entries and routes: the one there may say something else.
   CreateNetworkAclEntry: { risk: dangerous, repeat: safe }
   ReplaceNetworkAclEntry:
     risk: dangerous
     repeat: safe
     look: acl
-    facts: { subnets: "result.networkAcls.map(n, n.associations.map(a, a.subnetId)).flatten().sort()" }
+    facts: { subnets: "sort(flatten(result.networkAcls.map(n, n.associations.map(a, a.subnetId))))" }
   DeleteNetworkAclEntry: { risk: dangerous, repeat: safe, done: [InvalidNetworkAclEntry.NotFound] }
   CreateRoute:
     risk: dangerous
     repeat: safe
     look: routes
-    facts: { subnets: "result.routeTables.map(t, t.associations.map(a, a.subnetId)).flatten().sort()" }
+    facts: { subnets: "sort(flatten(result.routeTables.map(t, t.associations.map(a, a.subnetId))))" }
   ReplaceRoute:
     risk: dangerous
     repeat: safe
     look: routes
-    facts: { subnets: "result.routeTables.map(t, t.associations.map(a, a.subnetId)).flatten().sort()" }
+    facts: { subnets: "sort(flatten(result.routeTables.map(t, t.associations.map(a, a.subnetId))))" }
   DeleteRoute:
     risk: dangerous
     repeat: safe
     done: [InvalidRoute.NotFound]
     look: routes
-    facts: { subnets: "result.routeTables.map(t, t.associations.map(a, a.subnetId)).flatten().sort()" }
+    facts: { subnets: "sort(flatten(result.routeTables.map(t, t.associations.map(a, a.subnetId))))" }
   CreateTransitGatewayRoute: { risk: dangerous, repeat: safe }
   ReplaceTransitGatewayRoute: { risk: dangerous, repeat: safe }
   DeleteTransitGatewayRoute: { risk: dangerous, repeat: safe, done: [InvalidRoute.NotFound] }

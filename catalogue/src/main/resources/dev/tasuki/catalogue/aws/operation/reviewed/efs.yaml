@@ -5,6 +5,6 @@ changes:
     risk: disruptive
     repeat: safe
     look: system
-    facts: { throughputMode: "result.fileSystems.map(f, f.throughputMode)" }
+    facts: { throughputMode: "result.fileSystems[0].throughputMode" }
   CreateMountTarget: { risk: reversible, repeat: safe }
   ModifyMountTargetSecurityGroups: { risk: disruptive, repeat: safe }

@@ -17,7 +17,7 @@ changes:
     facts:
       publicAccess: result.cluster.resourcesVpcConfig.endpointPublicAccess
       privateAccess: result.cluster.resourcesVpcConfig.endpointPrivateAccess
-      publicAccessCidrs: result.cluster.resourcesVpcConfig.publicAccessCidrs.sort()
+      publicAccessCidrs: sort(result.cluster.resourcesVpcConfig.publicAccessCidrs)
   CreateAddon: { risk: disruptive, repeat: token }
   UpdateAddon:
     risk: disruptive

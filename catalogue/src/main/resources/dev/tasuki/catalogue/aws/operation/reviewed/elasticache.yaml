@@ -6,8 +6,8 @@ changes:
     repeat: safe
     look: group
     facts:
-      primary: result.replicationGroups.map(g, g.nodeGroups.map(n, n.nodeGroupMembers.filter(m, m.currentRole == 'primary').map(m, m.cacheClusterId)).flatten()).flatten().sort()
-      status: result.replicationGroups.map(g, g.status)
+      primary: sort(flatten(result.replicationGroups.map(g, flatten(g.nodeGroups.map(n, n.nodeGroupMembers.filter(m, m.currentRole == 'primary').map(m, m.cacheClusterId))))))
+      status: result.replicationGroups[0].status
   CreateReplicationGroup:
     risk: reversible
     repeat: probe

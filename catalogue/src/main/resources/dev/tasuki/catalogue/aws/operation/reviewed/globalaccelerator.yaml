@@ -5,4 +5,4 @@ changes:
     risk: dangerous
     repeat: safe
     look: group
-    facts: { endpoints: "result.endpointGroup.endpointDescriptions.map(e, e.endpointId).sort()" }
+    facts: { endpoints: "sort(result.endpointGroup.endpointDescriptions.map(e, e.endpointId))" }

@@ -9,7 +9,7 @@ changes:
     repeat: probe
     look: set
     probe:
-      happened: result.lockToken != params.lockToken && result.ipSet.addresses.sort() == params.addresses.sort()
+      happened: result.lockToken != params.lockToken && sort(result.ipSet.addresses) == sort(params.addresses)
       not-happened: result.lockToken == params.lockToken
       answer: { nextLockToken: "${result.lockToken}" }
   # Its lock token lets only one request through.

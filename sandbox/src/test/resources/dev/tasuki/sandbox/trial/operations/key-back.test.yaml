@@ -1,0 +1,10 @@
+test: key-back
+given:
+  target: { name: prod }
+cases:
+  - name: two people keep the key
+    answers:
+      keep: { keyId: k-1 }
+      kept: { keyMetadata: { keyState: Disabled } }
+    people: [{ at: keep, by: hanako, approve: true }, { at: keep, by: jiro, approve: true }]
+    expect: { outcome: done, ran: [keep] }

@@ -1,0 +1,10 @@
+test: port-open
+given:
+  target: { name: prod }
+cases:
+  - name: the table knows how to take it back
+    answers:
+      open: { returnValue: true }
+      healthy: { targetHealthDescriptions: [{ targetHealth: { state: unhealthy } }] }
+    people: [{ at: open, by: hanako, approve: true }, { at: healthy, by: hanako, choose: undo }]
+    expect: { ran: [open], undone: [open] }
