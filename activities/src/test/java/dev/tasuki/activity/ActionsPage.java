@@ -110,7 +110,8 @@ final class ActionsPage {
   private static String variants(
       ActionContract<?, ?> contract, ContractSchema schema, RecordTables records) {
     if (contract.name().equals("aws.call")) {
-      return "\nThe operations, their fields and their risk: [%s](%s).\n".formatted(OPERATIONS, OPERATIONS);
+      return "\nThe operations, their fields and their risk: [%s](%s).\n"
+          .formatted(OPERATIONS, OPERATIONS);
     }
     boolean same =
         contract.variants().all().stream().allMatch(variant -> variant.answer().isEmpty());
@@ -144,16 +145,12 @@ final class ActionsPage {
   }
 
   private static String variant(
-      ActionContract<?, ?> contract,
-      ContractFacts facts,
-      boolean same,
-      RecordTables records) {
+      ActionContract<?, ?> contract, ContractFacts facts, boolean same, RecordTables records) {
     String chosen =
         contract.variants().by().stream()
             .map(name -> "`" + facts.constants().getOrDefault(name, "") + "`")
             .collect(Collectors.joining(", "));
-    String answer =
-        same ? "as above" : records.name(facts);
+    String answer = same ? "as above" : records.name(facts);
     return "| %s | `%s` | `%s` | %s | %s | %s |\n"
         .formatted(
             chosen,

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/aws-operations.md}: the resource of that name, with the services and counts. */
+/**
+ * Writes {@code docs/aws-operations.md}: the resource of that name, with the services and counts.
+ */
 final class OperationsPage {
   private OperationsPage() {}
 
   static String text() {
     List<AwsService> services = AwsServices.names().stream().map(AwsServices::of).toList();
-    List<ReviewedRow> rows = services.stream().flatMap(one -> one.operationNames().stream().map(one::row)).toList();
+    List<ReviewedRow> rows =
+        services.stream().flatMap(one -> one.operationNames().stream().map(one::row)).toList();
     List<ReviewedRow> called = rows.stream().filter(row -> row.refused().isEmpty()).toList();
     try {
       return String.format(

@@ -102,7 +102,10 @@ public record ActionContract<I extends Record, O>(
     ContractSchema base = ContractSchema.of(this);
     Optional<VariantAnswer> answer = variant.answer();
     List<ContractSchema.Input> inputs =
-        base.inputs().stream().map(one -> varied.narrowed(one, variant)).toList();
+        base.inputs().stream()
+            .filter(one -> variant.allowed(one.name()).filter(List::isEmpty).isEmpty())
+            .map(one -> varied.narrowed(one, variant))
+            .toList();
     ContractSchema schema =
         new ContractSchema(
             inputs,
@@ -136,6 +139,6 @@ public record ActionContract<I extends Record, O>(
       String path = name + "." + String.join(".", variant.when().values()) + "." + one.name();
       return one.holding(path, variant.params().get(), risk.changes());
     }
-    return one;
+    return variant.allowed(one.name()).map(one::withWords).orElse(one);
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.catalogue;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,21 +20,24 @@ public final class Variant {
   private final Consumer<ContractBuilder<?, ?>> differences;
   private final Optional<List<ContractSchema.Input>> params;
   private final Optional<VariantAnswer> answer;
+  private final Map<String, List<String>> words;
 
   private Variant(
       SortedMap<String, String> when,
       Consumer<ContractBuilder<?, ?>> differences,
       Optional<List<ContractSchema.Input>> params,
-      Optional<VariantAnswer> answer) {
+      Optional<VariantAnswer> answer,
+      Map<String, List<String>> words) {
     this.when = when;
     this.differences = differences;
     this.params = params;
     this.answer = answer;
+    this.words = words;
   }
 
   /** Nothing differs yet where this constant input has this value. */
   public static Variant when(String input, String value) {
-    return new Variant(new TreeMap<>(), _ -> {}, Optional.empty(), Optional.empty())
+    return new Variant(new TreeMap<>(), _ -> {}, Optional.empty(), Optional.empty(), Map.of())
         .and(input, value);
   }
 
@@ -46,7 +50,7 @@ public final class Variant {
   public Variant and(String input, String value) {
     SortedMap<String, String> more = new TreeMap<>(when);
     more.put(input, value);
-    return new Variant(Collections.unmodifiableSortedMap(more), differences, params, answer);
+    return new Variant(Collections.unmodifiableSortedMap(more), differences, params, answer, words);
   }
 
   /** As {@link ActionContract#read}. */
@@ -87,16 +91,25 @@ public final class Variant {
   }
 
   public Variant answers(VariantAnswer other) {
-    return new Variant(when, differences, params, Optional.of(other));
+    return new Variant(when, differences, params, Optional.of(other), words);
   }
 
   /** The fields of the input {@code params} and the answer. */
   public Variant typed(List<ContractSchema.Input> takes, VariantAnswer answers) {
-    return new Variant(when, differences, Optional.of(takes), Optional.of(answers));
+    return new Variant(when, differences, Optional.of(takes), Optional.of(answers), words);
+  }
+
+  /** Input → the only values that it may have here; with none it has to be left out. */
+  public Variant allowing(Map<String, List<String>> only) {
+    return new Variant(when, differences, params, answer, Map.copyOf(only));
+  }
+
+  Optional<List<String>> allowed(String input) {
+    return Optional.ofNullable(words.get(input));
   }
 
   private Variant with(Consumer<ContractBuilder<?, ?>> difference) {
-    return new Variant(when, differences.andThen(difference), params, answer);
+    return new Variant(when, differences.andThen(difference), params, answer, words);
   }
 
   public Optional<VariantAnswer> answer() {

@@ -94,7 +94,12 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
             value.get(),
             known,
             beside(chosen),
-            open.map(Open::otherwise).or(() -> source.lookUp(chosen).filter(_ -> NearestName.of(value.get(), known).isEmpty())),
+            open.map(Open::otherwise)
+                .or(
+                    () ->
+                        source
+                            .lookUp(chosen)
+                            .filter(_ -> NearestName.of(value.get(), known).isEmpty())),
             Optional.empty());
       }
       chosen.put(input, value.get());

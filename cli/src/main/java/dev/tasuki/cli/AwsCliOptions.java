@@ -56,7 +56,9 @@ final class AwsCliOptions {
     return switch (tree) {
       case Map<?, ?> map when !shape.members().isEmpty() -> entries(shape, map, secret);
       case List<?> list when shape.type() == AwsShape.Type.LIST ->
-          list.stream().map(one -> withApiNames(service.shape(shape.element().shape()), one, secret)).toList();
+          list.stream()
+              .map(one -> withApiNames(service.shape(shape.element().shape()), one, secret))
+              .toList();
       case String text when secret && text.startsWith("secret:") -> "<" + text + ">";
       default -> tree;
     };
@@ -65,12 +67,18 @@ final class AwsCliOptions {
   private Map<String, Object> entries(AwsShape shape, Map<?, ?> map, boolean secret) {
     boolean record = shape.type() == AwsShape.Type.STRUCTURE;
     SortedMap<String, Object> named = new TreeMap<>();
-    map.forEach((key, value) -> {
-      Optional<AwsShape.Member> member = record ? shape.member(key.toString()) : Optional.of(shape.element());
-      named.put(
-          member.filter(_ -> record).map(AwsShape.Member::apiName).orElse(key.toString()),
-          member.map(one -> withApiNames(service.shape(one.shape()), value, secret || one.secret())).orElse(value));
-    });
+    map.forEach(
+        (key, value) -> {
+          Optional<AwsShape.Member> member =
+              record ? shape.member(key.toString()) : Optional.of(shape.element());
+          named.put(
+              member.filter(_ -> record).map(AwsShape.Member::apiName).orElse(key.toString()),
+              member
+                  .map(
+                      one ->
+                          withApiNames(service.shape(one.shape()), value, secret || one.secret()))
+                  .orElse(value));
+        });
     return named;
   }
 
@@ -79,7 +87,8 @@ final class AwsCliOptions {
     if (service.name().equals("eks") && apiName.equals("version")) {
       return "kubernetes-version";
     }
-    return apiName.toString()
+    return apiName
+        .toString()
         .replaceAll("([a-z0-9])([A-Z])", "$1-$2")
         .replaceAll("([A-Z]+)([A-Z](?!s$)[a-z])", "$1-$2")
         .toLowerCase(Locale.ROOT);
@@ -89,7 +98,11 @@ final class AwsCliOptions {
     return switch (value) {
       case Boolean on -> on ? " --" + name : " --no-" + name;
       case List<?> list when list.stream().noneMatch(ManualCommands::nested) ->
-          " --" + name + list.stream().map(one -> " " + quoted(String.valueOf(one))).collect(Collectors.joining());
+          " --"
+              + name
+              + list.stream()
+                  .map(one -> " " + quoted(String.valueOf(one)))
+                  .collect(Collectors.joining());
       default -> " --" + name + " " + quoted(nested(value) ? Json.write(value) : value.toString());
     };
   }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What a person types for an action, quoted for a shell. What only a run would know stands as a
@@ -65,7 +64,10 @@ final class ManualCommands {
   }
 
   private String awsOptions(SortedMap<String, Object> with) {
-    return AwsCliOptions.of(String.valueOf(with.get("service")), String.valueOf(with.get("operation")), known(with.getOrDefault("params", Map.of())));
+    return AwsCliOptions.of(
+        String.valueOf(with.get("service")),
+        String.valueOf(with.get("operation")),
+        known(with.getOrDefault("params", Map.of())));
   }
 
   static boolean nested(Object value) {

@@ -10,8 +10,8 @@ import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
-import dev.tasuki.problem.ProblemText;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.problem.ProblemText;
 import dev.tasuki.type.ValueType;
 import java.util.List;
 import java.util.Locale;
@@ -25,13 +25,18 @@ import picocli.CommandLine.Parameters;
 /** {@code tasuki operations}. */
 @Command(
     name = "operations",
-    description = "What aws.call can call: the services, their operations, and the fields and risk of each.")
+    description =
+        "What aws.call can call: the services, their operations, and the fields and risk of each.")
 final class OperationsCommand extends TerminalCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", description = "Such as ec2.")
   String service = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "OPERATION",
-      description = "Such as ModifyVolume or modify-volume; a part of a name lists all that have it.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "OPERATION",
+      description =
+          "Such as ModifyVolume or modify-volume; a part of a name lists all that have it.")
   String operation = "";
 
   @Override
@@ -51,10 +56,13 @@ final class OperationsCommand extends TerminalCommand {
 
   private String found() {
     String wanted = SearchText.of(operation).replace("-", "");
-    List<String> names = AwsServices.find(service).map(AwsService::operationNames).orElse(List.of()).stream()
-        .filter(name -> SearchText.of(name).contains(wanted))
-        .toList();
-    return names.stream().filter(wanted::equalsIgnoreCase).findFirst()
+    List<String> names =
+        AwsServices.find(service).map(AwsService::operationNames).orElse(List.of()).stream()
+            .filter(name -> SearchText.of(name).contains(wanted))
+            .toList();
+    return names.stream()
+        .filter(wanted::equalsIgnoreCase)
+        .findFirst()
         .map(this::described)
         .orElseGet(() -> names.isEmpty() ? described(operation) : listed(names));
   }
@@ -76,7 +84,8 @@ final class OperationsCommand extends TerminalCommand {
   private ContractFacts facts(String name) {
     TreeMap<String, String> with = new TreeMap<>(Map.of("service", service, "operation", name));
     if (CallAws.CONTRACT.choose(with) instanceof Choice.Unknown unknown) {
-      throw new CliException(ExitCode.NO,
+      throw new CliException(
+          ExitCode.NO,
           Stream.concat(Stream.of(unknown.message()), unknown.hint().stream())
               .map(said -> ProblemText.in(said, terminal().language()))
               .collect(Collectors.joining("\n")));
@@ -92,12 +101,17 @@ final class OperationsCommand extends TerminalCommand {
     params(params, "", facts.schema().input("params").orElseThrow().fields());
     TextTable answer = table("operations.answer");
     answer(answer, "", facts.schema().outputs());
-    return text("operations.risk", service, name, row.risk().word(), repeat(row), judged(row)) + "\n"
+    return text("operations.risk", service, name, row.risk().word(), repeat(row), judged(row))
+        + "\n"
         + line("operations.undo", Stream.of(undo(facts.inverse())))
         + line("operations.facts", facts.approvalFacts().stream())
         + line("operations.done", row.done().stream())
-        + line("operations.waiters", known.operation(name).waiters().stream().map(AwsOperation.Waiter::name))
-        + line("operations.iam", facts.permissions().stream().map(one -> ((Permission.Iam) one).action()))
+        + line(
+            "operations.waiters",
+            known.operation(name).waiters().stream().map(AwsOperation.Waiter::name))
+        + line(
+            "operations.iam",
+            facts.permissions().stream().map(one -> ((Permission.Iam) one).action()))
         + "https://docs.aws.amazon.com/goto/WebAPI/%s/%s\n\n%s\n%s"
             .formatted(known.metadata().uid(), name, params.text(), answer.text());
   }
@@ -105,7 +119,9 @@ final class OperationsCommand extends TerminalCommand {
   private String undo(Inverse inverse) {
     return switch (inverse) {
       case Inverse.ByAction by ->
-          text(by.asked() ? "operations.undo.asked" : "operations.undo.by", String.valueOf(by.constants().get("operation")));
+          text(
+              by.asked() ? "operations.undo.asked" : "operations.undo.by",
+              String.valueOf(by.constants().get("operation")));
       case Inverse.NotNeeded none -> Sentences.in(none.why(), terminal().language());
       case Inverse.Unknown _ -> text("operations.undo.unknown");
     };
@@ -113,7 +129,10 @@ final class OperationsCommand extends TerminalCommand {
 
   private void params(TextTable table, String above, List<ContractSchema.Input> fields) {
     for (ContractSchema.Input field : fields) {
-      table.row(above + field.name(), field.required() ? text("operations.required") : "", type(field.type(), field.words()));
+      table.row(
+          above + field.name(),
+          field.required() ? text("operations.required") : "",
+          type(field.type(), field.words()));
       params(table, above + "  ", field.fields());
     }
   }
@@ -126,7 +145,8 @@ final class OperationsCommand extends TerminalCommand {
   }
 
   private static String type(ValueType type, List<String> words) {
-    return type.word().replaceAll("aws\\.\\S+", "record") + (words.isEmpty() ? "" : ": " + String.join(", ", words));
+    return type.word().replaceAll("aws\\.\\S+", "record")
+        + (words.isEmpty() ? "" : ": " + String.join(", ", words));
   }
 
   private String line(String key, Stream<String> values) {

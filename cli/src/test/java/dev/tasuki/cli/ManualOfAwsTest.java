@@ -44,14 +44,20 @@ class ManualOfAwsTest {
   void keysOfMapsStayAndAReferenceIsNotPastedForItsSecret() {
     Object variables = Map.of("variables", Map.of("dbKey", "secret:env/KEY"));
 
-    assertThat(AwsCliOptions.of("lambda", "UpdateFunctionConfiguration", Map.of("environment", variables)))
+    assertThat(
+            AwsCliOptions.of(
+                "lambda", "UpdateFunctionConfiguration", Map.of("environment", variables)))
         .isEqualTo(" --environment '{\"Variables\":{\"dbKey\":\"<secret:env/KEY>\"}}'");
   }
 
   @Test
   void whatTheCommandLineRenamesIsWrittenAsJson() {
-    assertThat(AwsCliOptions.of("ec2", "RunInstances", Map.of("minCount", 1))).isEqualTo(" --cli-input-json '{\"MinCount\":1}'");
-    assertThat(AwsCliOptions.of("autoscaling", "AttachLoadBalancerTargetGroups", Map.of("targetGroupARNs", "a"))).isEqualTo(" --target-group-arns a");
+    assertThat(AwsCliOptions.of("ec2", "RunInstances", Map.of("minCount", 1)))
+        .isEqualTo(" --cli-input-json '{\"MinCount\":1}'");
+    assertThat(
+            AwsCliOptions.of(
+                "autoscaling", "AttachLoadBalancerTargetGroups", Map.of("targetGroupARNs", "a")))
+        .isEqualTo(" --target-group-arns a");
   }
 
   @Test

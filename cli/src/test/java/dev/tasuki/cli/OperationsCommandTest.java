@@ -32,6 +32,7 @@ class OperationsCommandTest {
     assertThat(run("cloudtrial").err).contains("did you mean \"cloudtrail\"?");
     assertThat(run("eks ListUpdats").err).contains("did you mean \"ListUpdates\"?");
     assertThat(run("sts AssumeRole").err).contains("refuses \"AssumeRole\"");
-    assertThat(CommandRun.of(Map.of("LANG", "ja_JP.UTF-8"), "operations", "sts", "AssumeRole").err).contains("認証情報");
+    assertThat(CommandRun.of(Map.of("LANG", "ja_JP.UTF-8"), "operations", "sts", "AssumeRole").err)
+        .contains("認証情報");
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.catalogue;
 
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.aws.CallAws;
@@ -18,6 +17,7 @@ import dev.tasuki.yaml.SourceText;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,7 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The facts and probes of the reviewed table of AWS operations fit the models, and judge rightly. */
+/**
+ * The facts and probes of the reviewed table of AWS operations fit the models, and judge rightly.
+ */
 class ReviewedLooksTest {
   private static final Instant SINCE = Instant.parse("2026-11-22T09:00:00Z");
   private static final Map<?, ?> CASES = cases();
@@ -38,22 +40,43 @@ class ReviewedLooksTest {
   private static Map<?, ?> cases() {
     try {
       String text = Files.readString(Path.of("src/test/resources/aws-probes.yaml"));
-      return (Map<?, ?>) YamlNode.toJson(YamlReader.read(new SourceText("aws-probes.yaml", text), new Problems()).orElseThrow());
+      return (Map<?, ?>)
+          YamlNode.toJson(
+              YamlReader.read(new SourceText("aws-probes.yaml", text), new Problems())
+                  .orElseThrow());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   static Stream<Arguments> facts() {
-    return AwsServices.names().stream().map(AwsServices::of)
-        .flatMap(service -> service.reviewedNames().stream()
-            .flatMap(name -> service.row(name).facts().map(one -> Arguments.of(service.name(), name, one)).stream()));
+    return AwsServices.names().stream()
+        .map(AwsServices::of)
+        .flatMap(
+            service ->
+                service.reviewedNames().stream()
+                    .flatMap(
+                        name ->
+                            service
+                                .row(name)
+                                .facts()
+                                .map(one -> Arguments.of(service.name(), name, one))
+                                .stream()));
   }
 
   static Stream<Arguments> probes() {
-    return AwsServices.names().stream().map(AwsServices::of)
-        .flatMap(service -> service.reviewedNames().stream()
-            .flatMap(name -> service.row(name).probe().map(one -> Arguments.of(service.name(), name, one)).stream()));
+    return AwsServices.names().stream()
+        .map(AwsServices::of)
+        .flatMap(
+            service ->
+                service.reviewedNames().stream()
+                    .flatMap(
+                        name ->
+                            service
+                                .row(name)
+                                .probe()
+                                .map(one -> Arguments.of(service.name(), name, one))
+                                .stream()));
   }
 
   @ParameterizedTest(name = "{0} {1}")
@@ -61,41 +84,63 @@ class ReviewedLooksTest {
   void factsCanBeRead(String service, String operation, ReviewedRow.FactsRead facts) {
     ContractSchema change = schema(service, operation);
     ContractSchema read = schema(service, facts.read().operation());
-    fits(change, read, facts.read(), List.copyOf(facts.values().values()));
+    fits(
+        change,
+        read,
+        facts.read(),
+        Stream.concat(facts.values().values().stream(), facts.after().values().stream()).toList());
+    assertThat(facts.after().keySet()).isSubsetOf(facts.values().keySet());
 
     Bindings bindings = bindings(change, Map.of(), read, sample(read.output()));
-    facts.values().values().forEach(fact -> assertThat(Expressions.evaluate(new Expression(fact), bindings)).isNotNull());
+    facts
+        .values()
+        .values()
+        .forEach(
+            fact -> assertThat(Expressions.evaluate(new Expression(fact), bindings)).isNotNull());
   }
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("probes")
-  void aProbeTellsItsEffectFromWhatElseItMayFind(String service, String operation, ReviewedRow.EffectRead probe) {
+  void aProbeTellsItsEffectFromWhatElseItMayFind(
+      String service, String operation, ReviewedRow.EffectRead probe) {
     ContractSchema change = schema(service, operation);
     ContractSchema read = schema(service, probe.read().operation());
     fits(change, read, probe.read(), List.of(probe.happened(), probe.notHappened()));
 
-    Map<Object, Object> cases = new TreeMap<>(CASES.get(operation) instanceof Map<?, ?> own ? own : Map.of());
+    Map<Object, Object> cases =
+        new TreeMap<>(CASES.get(operation) instanceof Map<?, ?> own ? own : Map.of());
     Map<?, ?> params = cases.remove("params") instanceof Map<?, ?> given ? given : Map.of();
     assertThat(cases).as("cases of " + operation).containsKeys("happened", "cannot-tell");
-    cases.forEach((verdict, answer) -> {
-      Bindings bindings = bindings(change, params, read, answer);
-      assertThat(Stream.of(probe.happened(), probe.notHappened()))
-          .map(condition -> Expressions.test(new Expression(condition), bindings))
-          .as("%s: %s", operation, verdict)
-          .containsExactly(verdict.equals("happened"), verdict.equals("not-happened"));
-      if (verdict.equals("happened")) {
-        completed(change.output(), Expressions.renderTree(probe.answer(), bindings));
-      }
-    });
+    cases.forEach(
+        (verdict, answer) -> {
+          Bindings bindings = bindings(change, params, read, answer);
+          assertThat(Stream.of(probe.happened(), probe.notHappened()))
+              .map(condition -> Expressions.test(new Expression(condition), bindings))
+              .as("%s: %s", operation, verdict)
+              .containsExactly(verdict.equals("happened"), verdict.equals("not-happened"));
+          if (verdict.equals("happened")) {
+            completed(change.output(), Expressions.renderTree(probe.answer(), bindings));
+          }
+        });
   }
 
   private static ContractSchema schema(String service, String operation) {
-    return CallAws.CONTRACT.facts(new TreeMap<>(Map.of("service", service, "operation", operation))).schema();
+    return CallAws.CONTRACT
+        .facts(new TreeMap<>(Map.of("service", service, "operation", operation)))
+        .schema();
   }
 
-  private static void fits(ContractSchema change, ContractSchema read, ReviewedRow.RowRead look, List<String> expressions) {
-    ValueType params = new ValueType.Structure("aws.params", fields(change).map(one -> new ValueType.Field(one.name(), one.type())).toList());
-    TypedExpressions types = new TypedExpressions(new TreeMap<>(Map.of("params", params, "result", read.output(), "since", new ValueType.Moment())));
+  private static void fits(
+      ContractSchema change,
+      ContractSchema read,
+      ReviewedRow.RowRead look,
+      List<String> expressions) {
+    ValueType params = asGiven(change.input("params").orElseThrow().type());
+    TypedExpressions types =
+        new TypedExpressions(
+            new TreeMap<>(
+                Map.of(
+                    "params", params, "result", read.output(), "since", new ValueType.Moment())));
     expressions.forEach(text -> assertThat(types.check(text).complaints()).as(text).isEmpty());
 
     Object with = Expressions.renderTree(look.with(), bindings(change, Map.of(), read, Map.of()));
@@ -105,19 +150,48 @@ class ReviewedLooksTest {
         .isEmpty();
   }
 
+  /** A row sees an optional parameter as it is, or not at all. */
+  private static ValueType asGiven(ValueType type) {
+    return switch (type) {
+      case ValueType.Maybe maybe -> asGiven(maybe.of());
+      case ValueType.Listing list -> new ValueType.Listing(asGiven(list.of()));
+      case ValueType.Structure record ->
+          new ValueType.Structure(
+              record.name(),
+              record.fields().stream()
+                  .map(one -> new ValueType.Field(one.name(), asGiven(one.type())))
+                  .toList());
+      default -> type;
+    };
+  }
+
   private static Stream<ContractSchema.Input> fields(ContractSchema schema) {
     return schema.input("params").orElseThrow().fields().stream();
   }
 
   /** The parameters are the given ones and samples of the required ones, and no others. */
-  private static Bindings bindings(ContractSchema change, Map<?, ?> given, ContractSchema read, Object answer) {
+  private static Bindings bindings(
+      ContractSchema change, Map<?, ?> given, ContractSchema read, Object answer) {
     SortedMap<Object, Object> params = new TreeMap<>(given);
-    fields(change).filter(ContractSchema.Input::required).forEach(one -> params.putIfAbsent(one.name(), one.words().isEmpty() ? sample(one.type()) : one.example()));
-    return Bindings.of(Map.of("params", params, "since", SINCE, "result", Values.fromJson(completed(read.output(), answer), read.output())));
+    fields(change)
+        .filter(ContractSchema.Input::required)
+        .forEach(
+            one ->
+                params.putIfAbsent(
+                    one.name(), one.words().isEmpty() ? sample(one.type()) : one.example()));
+    return Bindings.of(
+        Map.of(
+            "params",
+            params,
+            "since",
+            SINCE,
+            "result",
+            Values.fromJson(completed(read.output(), answer), read.output())));
   }
 
   private static Object completed(ValueType type, Object answer) {
-    AnswerCompletion.Completed completed = AnswerCompletion.complete(type, new TreeMap<>(), answer, SINCE);
+    AnswerCompletion.Completed completed =
+        AnswerCompletion.complete(type, new TreeMap<>(), answer, SINCE);
     assertThat(completed.flaws()).isEmpty();
     return completed.answer();
   }

@@ -72,8 +72,8 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
           () -> new Outcome<>(read(input, attempt), false));
     }
     Target target = attempt.call().target();
-    SortedMap<String, Object> facts =
-        row.facts().map(new RowReads(aws, attempt, call)::facts).orElseGet(TreeMap::new);
+    RowReads reads = new RowReads(aws, attempt, call);
+    SortedMap<String, Object> facts = row.facts().map(reads::facts).orElseGet(TreeMap::new);
     facts.put(CallAws.ACCOUNT, target.id().orElse(target.account()));
     String effect =
         "calls %s in account %s, region %s"
@@ -82,7 +82,7 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
                 target.account(),
                 input.region().isEmpty() ? target.region() : input.region());
     return Prepared.inSteps(facts, () -> List.of(effect), () -> change(call, row, attempt))
-        .afterLoss(afterLoss(facts, attempt))
+        .afterLoss(afterLoss(facts, row, reads, attempt))
         .rehearsedWherePossible(
             () ->
                 aws.rehearse(
@@ -91,8 +91,9 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
                         call, reference -> secrets.placeholder(reference, attempt))));
   }
 
-  /** That a lost request has removed the resource voids no approval. Any other difference does. */
-  private static Map<String, Object> afterLoss(Map<String, Object> facts, Attempt attempt) {
+  /** What a lost request itself has removed or set voids no approval. Any other difference does. */
+  private static Map<String, Object> afterLoss(
+      Map<String, Object> facts, ReviewedRow row, RowReads reads, Attempt attempt) {
     Map<String, Object> judged = new TreeMap<>(facts);
     if (sentAt(attempt).isPresent()) {
       attempt
@@ -100,7 +101,12 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
           .approvedFacts()
           .orElseGet(TreeMap::new)
           .forEach(
-              (name, approved) -> judged.replace(name, ReviewedRow.FactsRead.ABSENT, approved));
+              (name, approved) -> {
+                judged.replace(name, ReviewedRow.FactsRead.ABSENT, approved);
+                row.facts()
+                    .flatMap(read -> reads.after(read, name))
+                    .ifPresent(own -> judged.replace(name, own, approved));
+              });
     }
     return judged;
   }

@@ -22,6 +22,7 @@ import dev.tasuki.type.Values;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -61,6 +62,21 @@ final class RowReads {
                         : Values.toJson(
                             Expressions.evaluate(new Expression(expression), seen.bindings()))));
     return facts;
+  }
+
+  /** The value that the change itself gives a fact, if the row and the parameters say it. */
+  Optional<Object> after(FactsRead facts, String name) {
+    try {
+      return Optional.ofNullable(facts.after().get(name))
+          .map(
+              expression ->
+                  Values.toJson(Expressions.evaluate(new Expression(expression), params)));
+    } catch (RunbookException e) {
+      if (Expressions.lacksKey(e)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /**

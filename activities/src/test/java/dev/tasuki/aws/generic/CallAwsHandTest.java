@@ -157,6 +157,50 @@ class CallAwsHandTest {
   }
 
   @Test
+  void whatALostRequestItselfHasSetVoidsNoApprovalButAnotherValueDoes() {
+    Input update = input("eks", "UpdateClusterVersion", Map.of("name", "a", "version", "1.34"));
+    String cluster = "{'cluster':{'version':'%s','status':'%s'}}";
+    ActionCall approved =
+        Calls.approved(
+            call(update),
+            Json.tree(Map.of("account", "shop", "version", "1.33", "status", "ACTIVE")));
+    aws.then(200, cluster.formatted("1.33", "UPDATING"));
+    assertFails(
+        RunbookError.APPROVAL_STALE, () -> hand.act(update, new RecordingAttempt(approved)));
+
+    aws.then(200, cluster.formatted("1.33", "ACTIVE")).then(HttpExchange::close);
+    Attempt second = after(update, approved);
+
+    aws.then(200, cluster.formatted("1.35", "UPDATING"));
+    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
+    aws.then(200, cluster.formatted("1.33", "UPDATING")).then(200, "{'update':{'id':'u-1'}}");
+    assertThat(hand.act(update, second).output()).asString().contains("u-1");
+  }
+
+  @Test
+  void aFactWhoseParameterIsLeftOutStillCountsAfterALostRequest() {
+    Input update =
+        input(
+            "autoscaling",
+            "UpdateAutoScalingGroup",
+            Map.of("autoScalingGroupName", "a", "maxSize", 9));
+    String group =
+        "<R><DescribeAutoScalingGroupsResult><AutoScalingGroups><member><MinSize>%d</MinSize>"
+            + "<MaxSize>%d</MaxSize></member></AutoScalingGroups></DescribeAutoScalingGroupsResult></R>";
+    aws.then(200, group.formatted(1, 5)).then(HttpExchange::close);
+    Attempt second =
+        after(
+            update,
+            Calls.approved(
+                call(update), Json.tree(Map.of("account", "shop", "minSize", 1, "maxSize", 5))));
+
+    aws.then(200, group.formatted(2, 9));
+    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
+    aws.then(200, group.formatted(1, 9));
+    assertThat(hand.act(update, second).changed()).isTrue();
+  }
+
+  @Test
   void aProbeTakesOnlyWhatCameAfterTheRequestForItsEffect() {
     aws.thenError(500, "InternalServerError", "");
     Attempt lost = after(RESTORE, call(RESTORE));

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -75,6 +76,8 @@ public final class CallAws {
           @Bounds(pattern = "[A-Za-z0-9]{0,100}")
           String waiter) {
     public Input {
+      // An operation without waiters has no such input, and so no preset.
+      waiter = Objects.requireNonNullElse(waiter, "");
       params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
     }
   }

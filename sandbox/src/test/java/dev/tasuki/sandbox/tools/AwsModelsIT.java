@@ -14,19 +14,25 @@ class AwsModelsIT {
   @Test
   void theCommittedModelsAreWhatBotocoreAndTheSdkGive() throws URISyntaxException {
     Path python = NeededTool.fetch("botocore", ToolsCache::fetch).get().python();
-    Path sdkCore = Path.of(VersionInfo.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    List<String> command = new ArrayList<>(List.of(
-        python.toString(), "-B", "../tools/aws-models/generate.py",
-        "--sdk=" + sdkCore.resolve("../../..").normalize(),
-        "--sdk-version=" + VersionInfo.SDK_VERSION,
-        "--cache=" + python.resolve("../../..").normalize()));
+    Path sdkCore =
+        Path.of(VersionInfo.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                python.toString(),
+                "-B",
+                "../tools/aws-models/generate.py",
+                "--sdk=" + sdkCore.resolve("../../..").normalize(),
+                "--sdk-version=" + VersionInfo.SDK_VERSION,
+                "--cache=" + python.resolve("../../..").normalize()));
     if (Boolean.getBoolean("tasuki.write-models")) {
       command.add("--write");
     }
 
     assertThatCode(() -> Command.run(command, Map.of(), "confirm the models of AWS", _ -> {}))
-        .as("mvn -pl sandbox -am test -Dtest=AwsModelsIT -Dsurefire.failIfNoSpecifiedTests=false"
-            + " -Dtasuki.write-models=true writes them anew")
+        .as(
+            "mvn -pl sandbox -am test -Dtest=AwsModelsIT -Dsurefire.failIfNoSpecifiedTests=false"
+                + " -Dtasuki.write-models=true writes them anew")
         .doesNotThrowAnyException();
   }
 }

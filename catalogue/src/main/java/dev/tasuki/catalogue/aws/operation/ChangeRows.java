@@ -63,11 +63,11 @@ final class ChangeRows {
   }
 
   private Optional<FactsRead> facts(MappingReader row) {
-    SortedMap<String, String> values = new TreeMap<>();
-    tree(row, "facts").forEach((name, expression) -> values.put(name, expression.toString()));
+    SortedMap<String, String> values = expressions(row, "facts");
     return values.isEmpty()
         ? Optional.empty()
-        : required(row, "look", looks).map(look -> new FactsRead(look, values));
+        : required(row, "look", looks)
+            .map(look -> new FactsRead(look, values, expressions(row, "after")));
   }
 
   private Optional<EffectRead> probe(MappingReader row) {
@@ -121,6 +121,12 @@ final class ChangeRows {
     SortedMap<String, Object> tree = new TreeMap<>();
     row.entries(key).forEach(entry -> tree.put(entry.name(), YamlNode.toJson(entry.value())));
     return Collections.unmodifiableSortedMap(tree);
+  }
+
+  private static SortedMap<String, String> expressions(MappingReader row, String key) {
+    SortedMap<String, String> expressions = new TreeMap<>();
+    tree(row, key).forEach((name, expression) -> expressions.put(name, expression.toString()));
+    return Collections.unmodifiableSortedMap(expressions);
   }
 
   private static List<String> texts(MappingReader row, String key) {

@@ -85,6 +85,8 @@ public final class Operations implements VariantSource {
     return Variant.when(SERVICE, service.name())
         .and(OPERATION, operation.name())
         .typed(OperationTypes.params(service, operation), OperationTypes.answer(service, operation))
+        .allowing(
+            Map.of("waiter", operation.waiters().stream().map(AwsOperation.Waiter::name).toList()))
         .permissions(permissions(service, operation.name()))
         .manual(
             "aws %s %s --cli-input-json PARAMS --region ${input.region}"

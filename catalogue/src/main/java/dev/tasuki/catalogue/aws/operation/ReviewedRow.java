@@ -60,8 +60,12 @@ public record ReviewedRow(
    * How approval facts are read. After an error of {@code absent} each is {@link #ABSENT}.
    *
    * @param values name of the fact → expression
+   * @param after name of a fact → expression over {@code params} for the value that the change
+   *     itself gives it, which after a lost attempt voids no approval. There is none where the
+   *     expression names a parameter that is left out
    */
-  public record FactsRead(RowRead read, SortedMap<String, String> values) {
+  public record FactsRead(
+      RowRead read, SortedMap<String, String> values, SortedMap<String, String> after) {
     public static final String ABSENT = "absent";
   }
 

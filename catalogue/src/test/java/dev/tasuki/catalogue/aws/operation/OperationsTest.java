@@ -199,6 +199,13 @@ class OperationsTest {
   }
 
   @Test
+  void aWaiterIsOneOfThoseOfItsOperation() {
+    assertThat(facts("eks DescribeCluster").schema().input("waiter").orElseThrow().words())
+        .containsExactly("ClusterActive", "ClusterDeleted");
+    assertThat(facts("eks ListClusters").schema().input("waiter")).isEmpty();
+  }
+
+  @Test
   void aShapeInsideOfItselfIsAnything() {
     assertThat(params("ce GetCostAndUsage"))
         .containsKey("filter.dimensions.key")

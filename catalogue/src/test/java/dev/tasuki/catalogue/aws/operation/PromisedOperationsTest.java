@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 /** What runbooks rely on stays, whatever a newer model says. */
 class PromisedOperationsTest {
   private static List<List<String>> lines(String file) {
-    return OperationFiles.text(file).orElseThrow().lines()
+    return OperationFiles.text(file)
+        .orElseThrow()
+        .lines()
         .filter(line -> !line.startsWith("#"))
         .map(line -> List.of(line.split(" ", -1)))
         .toList();
@@ -26,7 +28,8 @@ class PromisedOperationsTest {
     for (List<String> line : lines("needed.txt")) {
       for (String operation : line.subList(1, line.size())) {
         String call = line.getFirst() + " " + operation;
-        if (OperationsTest.facts(call).risk().changes() && !AwsServices.of(line.getFirst()).row(operation).reviewed()) {
+        if (OperationsTest.facts(call).risk().changes()
+            && !AwsServices.of(line.getFirst()).row(operation).reviewed()) {
           unreviewed.add(call);
         }
       }
@@ -46,17 +49,22 @@ class PromisedOperationsTest {
       now.add("risk=" + facts.risk().word());
       now.add("repeat=" + facts.repeat().name().toLowerCase(Locale.ROOT));
       facts.approvalFacts().forEach(fact -> now.add("fact=" + fact));
-      OperationsTest.answer(call).forEach((path, field) -> now.add(path + "=" + word(field.type())));
-      params.forEach((path, field) -> {
-        String required = "params." + path + "=" + word(field.type());
-        now.add(required);
-        if (field.optional()) {
-          now.add(required + "?");
-        } else if (!path.contains(".") && !line.contains(required)) {
-          broken.add(call + " now requires " + path);
-        }
-      });
-      line.stream().skip(2).filter(one -> !now.contains(one)).forEach(one -> broken.add(call + " has lost " + one));
+      OperationsTest.answer(call)
+          .forEach((path, field) -> now.add(path + "=" + word(field.type())));
+      params.forEach(
+          (path, field) -> {
+            String required = "params." + path + "=" + word(field.type());
+            now.add(required);
+            if (field.optional()) {
+              now.add(required + "?");
+            } else if (!path.contains(".") && !line.contains(required)) {
+              broken.add(call + " now requires " + path);
+            }
+          });
+      line.stream()
+          .skip(2)
+          .filter(one -> !now.contains(one))
+          .forEach(one -> broken.add(call + " has lost " + one));
     }
     assertThat(released).hasSize(94);
     assertThat(broken).isEmpty();

@@ -25,7 +25,8 @@ class ReviewedTableTest {
   private static final Set<String> WITHOUT_CODES = Set.of("ec2", "s3");
 
   static Stream<String> services() {
-    return Stream.of(new File("src/main/resources/dev/tasuki/catalogue/aws/operation/reviewed").list())
+    return Stream.of(
+            new File("src/main/resources/dev/tasuki/catalogue/aws/operation/reviewed").list())
         .map(file -> file.replace(".yaml", ""))
         .sorted();
   }
@@ -36,13 +37,16 @@ class ReviewedTableTest {
     AwsService service = AwsServices.of(Set.of("docdb", "neptune").contains(name) ? "rds" : name);
     ReviewedTable table = ReviewedTable.of(name);
     Set<String> seen = new HashSet<>();
-    List<String> members = service.operationNames().stream()
-        .map(service::operation)
-        .flatMap(operation -> Stream.of(operation.input(), operation.output()))
-        .flatMap(shape -> OperationsTest.below(service, shape, seen).keySet().stream())
-        .toList();
+    List<String> members =
+        service.operationNames().stream()
+            .map(service::operation)
+            .flatMap(operation -> Stream.of(operation.input(), operation.output()))
+            .flatMap(shape -> OperationsTest.below(service, shape, seen).keySet().stream())
+            .toList();
 
-    assertThat(table.rows().keySet()).filteredOn(one -> service.findOperation(one).isEmpty()).isEmpty();
+    assertThat(table.rows().keySet())
+        .filteredOn(one -> service.findOperation(one).isEmpty())
+        .isEmpty();
     assertThat(Stream.concat(table.secret().stream(), table.notSecret().stream()))
         .filteredOn(pattern -> members.stream().noneMatch(pattern.asMatchPredicate()))
         .isEmpty();
@@ -61,7 +65,8 @@ class ReviewedTableTest {
       row.facts().ifPresent(facts -> onlyReads(service, facts.read()));
       row.probe().ifPresent(probe -> onlyReads(service, probe.read()));
       if (row.inverse() instanceof Inverse.ByAction inverse) {
-        assertThat(service.reviewedNames()).contains(String.valueOf(inverse.constants().get("operation")));
+        assertThat(service.reviewedNames())
+            .contains(String.valueOf(inverse.constants().get("operation")));
         assertThat(inverse.with().values().stream().filter(input -> !input.equals("region")))
             .map(input -> input.substring("params.".length()))
             .isSubsetOf(OperationsTest.params(name + " " + operation).keySet());
@@ -85,7 +90,8 @@ class ReviewedTableTest {
     ReviewedRow row = AwsServices.of("ec2").row("AuthorizeSecurityGroupIngress");
     Object range = Map.of("cidrIp", "10.0.0.0/8");
     Map<String, ?> one = Map.of("ipPermissions", List.of(Map.of("ipRanges", List.of(range))));
-    Map<String, ?> two = Map.of("ipPermissions", List.of(Map.of("ipRanges", List.of(range, range))));
+    Map<String, ?> two =
+        Map.of("ipPermissions", List.of(Map.of("ipRanges", List.of(range, range))));
 
     assertThat(row.meansDone("InvalidPermission.Duplicate", one)).isTrue();
     assertThat(row.meansDone("InvalidPermission.Duplicate", two)).isFalse();
@@ -107,7 +113,10 @@ class ReviewedTableTest {
           { risk: dangerous, repeat: ask, undo: { ask: true } } | has no key "ask"
           """)
   void aMistakeIsNotTakenForADefault(String row, String said) {
-    assertThatThrownBy(() -> ReviewedTable.read("eks", new SourceText("table", "changes: { Some: " + row + " }")))
+    assertThatThrownBy(
+            () ->
+                ReviewedTable.read(
+                    "eks", new SourceText("table", "changes: { Some: " + row + " }")))
         .hasMessageContaining(said);
   }
 }

@@ -16,6 +16,8 @@ changes:
     repeat: safe
     look: stage
     facts: { deployment: result.deploymentId }
+    after:
+      deployment: params.patchOperations.filter(p, p.path == '/deploymentId').map(p, p.value).join('')
   UpdateUsagePlan: { risk: disruptive, repeat: safe }
   FlushStageCache: { risk: disruptive, repeat: safe, no-undo: A cache fills again by itself. }
   CreateDeployment: { risk: disruptive, repeat: ask }

@@ -8,4 +8,5 @@ changes:
     repeat: safe
     look: stage
     facts: { deployment: result.deploymentId }
+    after: { deployment: params.deploymentId }
   CreateDeployment: { risk: disruptive, repeat: ask }

@@ -7,11 +7,15 @@ changes:
     repeat: safe
     look: group
     facts: { desiredCapacity: "sum(result.autoScalingGroups.map(g, g.desiredCapacity))" }
+    after: { desiredCapacity: params.desiredCapacity }
   UpdateAutoScalingGroup:
     risk: disruptive
     repeat: safe
     look: group
-    facts: { bounds: "flatten(result.autoScalingGroups.map(g, [g.minSize, g.maxSize]))" }
+    facts:
+      minSize: sum(result.autoScalingGroups.map(g, g.minSize))
+      maxSize: sum(result.autoScalingGroups.map(g, g.maxSize))
+    after: { minSize: params.minSize, maxSize: params.maxSize }
   SetInstanceProtection: { risk: reversible, repeat: safe }
   SuspendProcesses:
     risk: disruptive

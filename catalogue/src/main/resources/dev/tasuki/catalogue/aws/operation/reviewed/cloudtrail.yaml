@@ -12,6 +12,7 @@ changes:
     repeat: safe
     look: trail
     facts: { bucket: result.trail.s3BucketName }
+    after: { bucket: params.s3BucketName }
   CreateTrail:
     risk: disruptive
     repeat: probe

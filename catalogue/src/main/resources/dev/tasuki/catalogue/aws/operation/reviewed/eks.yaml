@@ -10,6 +10,7 @@ changes:
     repeat: token
     look: cluster
     facts: { version: result.cluster.version, status: result.cluster.status }
+    after: { version: params.version, status: "'UPDATING'" }
   UpdateClusterConfig:
     risk: dangerous
     repeat: token
@@ -18,12 +19,17 @@ changes:
       publicAccess: result.cluster.resourcesVpcConfig.endpointPublicAccess
       privateAccess: result.cluster.resourcesVpcConfig.endpointPrivateAccess
       publicAccessCidrs: sort(result.cluster.resourcesVpcConfig.publicAccessCidrs)
+    after:
+      publicAccess: params.resourcesVpcConfig.endpointPublicAccess
+      privateAccess: params.resourcesVpcConfig.endpointPrivateAccess
+      publicAccessCidrs: sort(params.resourcesVpcConfig.publicAccessCidrs)
   CreateAddon: { risk: disruptive, repeat: token }
   UpdateAddon:
     risk: disruptive
     repeat: token
     look: addon
     facts: { addonVersion: result.addon.addonVersion }
+    after: { addonVersion: params.addonVersion }
   DeleteAddon:
     risk: dangerous
     repeat: safe
@@ -35,11 +41,13 @@ changes:
     repeat: token
     look: nodegroup
     facts: { releaseVersion: result.nodegroup.releaseVersion }
+    after: { releaseVersion: params.releaseVersion }
   UpdateNodegroupConfig:
     risk: disruptive
     repeat: token
     look: nodegroup
     facts: { scalingConfig: result.nodegroup.scalingConfig }
+    after: { scalingConfig: params.scalingConfig }
   CreateAccessEntry:
     risk: dangerous
     repeat: token

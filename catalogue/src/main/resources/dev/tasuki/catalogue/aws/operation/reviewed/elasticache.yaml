@@ -8,6 +8,7 @@ changes:
     facts:
       primary: sort(flatten(result.replicationGroups.map(g, flatten(g.nodeGroups.map(n, n.nodeGroupMembers.filter(m, m.currentRole == 'primary').map(m, m.cacheClusterId))))))
       status: result.replicationGroups[0].status
+    after: { primary: "[params.primaryClusterId]", status: "'modifying'" }
   CreateReplicationGroup:
     risk: reversible
     repeat: probe
@@ -23,6 +24,7 @@ changes:
     repeat: safe
     look: group
     facts: { shards: "result.replicationGroups.map(g, size(g.nodeGroups))" }
+    after: { shards: "[params.nodeGroupCount]" }
   TestFailover:
     risk: disruptive
     repeat: ask

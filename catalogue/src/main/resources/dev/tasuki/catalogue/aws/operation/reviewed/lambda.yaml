@@ -8,6 +8,7 @@ changes:
     repeat: safe
     look: alias
     facts: { version: result.functionVersion }
+    after: { version: params.functionVersion }
   UpdateFunctionConfiguration: { risk: disruptive, repeat: safe }
   PutFunctionConcurrency: { risk: disruptive, repeat: safe }
   DeleteFunctionConcurrency: { risk: disruptive, repeat: safe }

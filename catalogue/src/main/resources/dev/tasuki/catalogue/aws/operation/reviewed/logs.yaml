@@ -11,4 +11,5 @@ changes:
     look: groups
     facts:
       retentionInDays: result.logGroups.filter(g, g.logGroupName == params.logGroupName).map(g, g.retentionInDays)
+    after: { retentionInDays: "[params.retentionInDays]" }
   PutSubscriptionFilter: { risk: disruptive, repeat: safe }

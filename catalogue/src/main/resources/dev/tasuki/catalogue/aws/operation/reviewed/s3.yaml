@@ -9,6 +9,7 @@ changes:
     repeat: safe
     look: policy
     facts: { policy: result.policy }
+    after: { policy: params.policy }
   PutPublicAccessBlock: { risk: dangerous, repeat: safe }
   # Its rules can delete every object.
   PutBucketLifecycleConfiguration: { risk: irreversible, repeat: safe }

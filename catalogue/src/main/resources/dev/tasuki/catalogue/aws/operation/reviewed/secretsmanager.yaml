@@ -7,6 +7,7 @@ changes:
     repeat: token
     look: secret
     facts: { secret: result.arn, rotatedBy: result.rotationLambdaARN }
+    after: { rotatedBy: params.rotationLambdaARN }
   PutSecretValue:
     risk: dangerous
     repeat: token
