@@ -55,10 +55,10 @@ final class OperationsCommand extends TerminalCommand {
   }
 
   private String found() {
-    String wanted = SearchText.of(operation).replace("-", "");
+    String wanted = operation.toLowerCase(Locale.ROOT).replace("-", "");
     List<String> names =
         AwsServices.find(service).map(AwsService::operationNames).orElse(List.of()).stream()
-            .filter(name -> SearchText.of(name).contains(wanted))
+            .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
             .toList();
     return names.stream()
         .filter(wanted::equalsIgnoreCase)

@@ -85,6 +85,26 @@ class ReviewedTableTest {
     }
   }
 
+  /** A repeat or a probe cannot tell what was so before the run from what the step did. */
+  @Test
+  void anUndoThatMayRemoveWhatWasThereBeforeIsAskedFor() {
+    Stream<String> unasked =
+        services()
+            .map(AwsServices::of)
+            .flatMap(
+                service ->
+                    service.reviewedNames().stream()
+                        .filter(name -> mayUndoTooMuch(service.row(name))));
+
+    assertThat(unasked).as("released so").containsExactly("AssociateAccessPolicy");
+  }
+
+  private static boolean mayUndoTooMuch(ReviewedRow row) {
+    return row.inverse() instanceof Inverse.ByAction inverse
+        && !inverse.asked()
+        && (!row.done().isEmpty() || row.repeat() == Repeat.SAFE || row.repeat() == Repeat.PROBE);
+  }
+
   @Test
   void aDuplicateMeansDoneOnlyWhereOneRuleWasAskedFor() {
     ReviewedRow row = AwsServices.of("ec2").row("AuthorizeSecurityGroupIngress");

@@ -6,5 +6,8 @@ cases:
     answers:
       open: { returnValue: true }
       healthy: { targetHealthDescriptions: [{ targetHealth: { state: unhealthy } }] }
-    people: [{ at: open, by: hanako, approve: true }, { at: healthy, by: hanako, choose: undo }]
+    people:
+      - { at: open, by: hanako, approve: true }
+      - { at: healthy, by: hanako, choose: undo }
+      - { at: open/undo, by: hanako, choose: retry }
     expect: { ran: [open], undone: [open] }

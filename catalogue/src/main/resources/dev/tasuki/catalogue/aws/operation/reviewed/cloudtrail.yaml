@@ -6,7 +6,7 @@ changes:
     repeat: safe
     look: trail
     facts: { bucket: result.trail.s3BucketName }
-  StopLogging: { risk: dangerous, repeat: safe, undo: { by: StartLogging, with: [name] } }
+  StopLogging: { risk: dangerous, repeat: safe, undo: { by: StartLogging, with: [name], asked: true } }
   UpdateTrail:
     risk: disruptive
     repeat: safe

@@ -4,7 +4,7 @@ changes:
   StopConfigurationRecorder:
     risk: dangerous
     repeat: safe
-    undo: { by: StartConfigurationRecorder, with: [configurationRecorderName] }
+    undo: { by: StartConfigurationRecorder, with: [configurationRecorderName], asked: true }
   PutConfigurationRecorder: { risk: disruptive, repeat: safe }
   PutDeliveryChannel: { risk: disruptive, repeat: safe }
   DeleteDeliveryChannel: { risk: dangerous, repeat: safe, done: [NoSuchDeliveryChannelException] }

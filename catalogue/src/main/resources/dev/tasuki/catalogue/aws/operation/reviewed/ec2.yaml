@@ -99,11 +99,12 @@ changes:
     undo:
       by: RevokeSecurityGroupIngress
       with: [groupId, groupName, ipPermissions, cidrIp, fromPort, toPort, ipProtocol, sourceSecurityGroupName, sourceSecurityGroupOwnerId]
+      asked: true
   AuthorizeSecurityGroupEgress:
     risk: disruptive
     repeat: safe
     done: [InvalidPermission.Duplicate]
-    undo: { by: RevokeSecurityGroupEgress, with: [groupId, ipPermissions] }
+    undo: { by: RevokeSecurityGroupEgress, with: [groupId, ipPermissions], asked: true }
   RevokeSecurityGroupIngress:
     risk: disruptive
     repeat: safe
