@@ -1,28 +1,40 @@
 package dev.tasuki.aws;
 
-import dev.tasuki.activity.NetworkFailures;
-import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.aws.PolicySimulation.MissingRight;
+import dev.tasuki.aws.call.AwsError;
+import dev.tasuki.aws.call.NoAwsAnswer;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.Diagnosis.Condition;
+import dev.tasuki.configuration.AccountRole;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.iam.IdentityRights;
+import dev.tasuki.iam.LeastRights;
 import dev.tasuki.message.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
 
-/** Whether AWS takes the credentials of an account, and says that they are of that account. */
+/**
+ * Whether the identities of an account work, are of that account, and may do what runbooks need.
+ */
 public final class AccountCheckup implements Checkup {
+  private static final int NAMED = 20;
+
   private final Account account;
   private final ConfiguredAccounts accounts;
+  private final Supplier<LeastRights> needed;
   private final Messages messages;
 
-  public AccountCheckup(Account account, ConfiguredAccounts accounts, Locale language) {
+  public AccountCheckup(
+      Account account, ConfiguredAccounts accounts, Supplier<LeastRights> needed, Locale language) {
     this.account = account;
     this.accounts = accounts;
+    this.needed = needed;
     this.messages = Messages.of(AccountCheckup.class, language);
   }
 
@@ -38,27 +50,78 @@ public final class AccountCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    try (StsClient sts = accounts.sts(Optional.of(account), account.regions().getFirst())) {
-      GetCallerIdentityResponse who = sts.getCallerIdentity();
-      return List.of(
-          account.id().equals(who.account())
-              ? Diagnosis.good(part(), messages.text("good", who.arn()))
-              : Diagnosis.degraded(
-                  part(),
-                  messages.text("other", who.arn(), who.account(), account.id()),
-                  messages.text("other.mend", account.name())));
-    } catch (SdkException e) {
-      String why =
-          new AwsFailures()
-              .read(e)
-              .or(() -> new NetworkFailures().read(e))
-              .map(TargetFailure::message)
-              .orElseGet(() -> String.valueOf(e.getMessage()));
-      return List.of(
-          Diagnosis.degraded(
-              part(),
-              messages.text("refused", why),
-              messages.text("refused.mend", account.name())));
+    Diagnosis reads = reached(part(), account.read());
+    if (reads.wrong()) {
+      return List.of(reads);
     }
+    LeastRights rights = needed.get();
+    String change = part() + ".change";
+    try (PolicySimulation iam = new PolicySimulation(account, accounts)) {
+      Diagnosis read = rights(part() + ".read", account.read(), rights.read(), iam);
+      if (!account.changeable()) {
+        return List.of(reads, read, Diagnosis.leftOut(change, messages.text("unchanged")));
+      }
+      Diagnosis changes = reached(change, account.change());
+      return List.of(
+          reads,
+          read,
+          changes.wrong() ? changes : rights(change, account.change(), rights.change(), iam));
+    }
+  }
+
+  private GetCallerIdentityResponse caller(Optional<AccountRole> role) {
+    return accounts.caller(
+        account, account.regions().getFirst(), accounts.outsideRuns(account, role));
+  }
+
+  private Diagnosis reached(String part, Optional<AccountRole> role) {
+    try {
+      GetCallerIdentityResponse who = caller(role);
+      return account.id().equals(who.account())
+          ? Diagnosis.good(part, messages.text("good", who.arn()))
+          : Diagnosis.degraded(
+              part,
+              messages.text("other", who.arn(), who.account(), account.id()),
+              messages.text("other.mend", account.name()));
+    } catch (SdkException e) {
+      return Diagnosis.degraded(
+          part,
+          messages.text("refused", ConfiguredAccounts.reason(e)),
+          role.map(one -> messages.text("role.mend", one.arn(), account.name()))
+              .orElseGet(() -> messages.text("refused.mend", account.name())));
+    }
+  }
+
+  /** As for a cluster, it is no fault that some runbooks cannot run here. */
+  private Diagnosis rights(
+      String part, Optional<AccountRole> role, IdentityRights rights, PolicySimulation iam) {
+    List<MissingRight> missing;
+    try {
+      missing = iam.missing(role.map(AccountRole::arn).orElseGet(() -> caller(role).arn()), rights);
+    } catch (AwsError e) {
+      return Diagnosis.leftOut(part, messages.text("rights.unknown", e.code()));
+    } catch (NoAwsAnswer e) {
+      return Diagnosis.leftOut(
+          part, messages.text("rights.unknown", String.valueOf(e.getMessage())));
+    }
+    if (missing.isEmpty()) {
+      return Diagnosis.good(part, messages.text("rights.all"));
+    }
+    List<String> hindered =
+        missing.stream()
+            .flatMap(right -> rights.neededBy(right.action()).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    String lacks = messages.text("rights.missing", some(missing), some(hindered));
+    return hindered.containsAll(rights.runbooks())
+        ? Diagnosis.degraded(part, lacks, messages.text("rights.mend", account.name()))
+        : Diagnosis.good(part, lacks);
+  }
+
+  private String some(List<?> all) {
+    String first =
+        all.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "));
+    return all.size() > NAMED ? messages.text("more", first, all.size() - NAMED) : first;
   }
 }

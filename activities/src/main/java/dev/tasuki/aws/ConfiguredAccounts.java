@@ -1,11 +1,12 @@
 package dev.tasuki.aws;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.aws.call.AwsAccess;
-import dev.tasuki.aws.call.AwsAccess.AwsGrant;
-import dev.tasuki.aws.call.AwsAccess.RequestPurpose;
-import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.aws.call.AwsCalls;
+import com.google.common.base.Suppliers;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.tasuki.activity.NetworkFailures;
+import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.aws.call.ErrorCodes;
+import dev.tasuki.configuration.AccountRole;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.problem.RunbookError;
@@ -14,168 +15,214 @@ import dev.tasuki.record.Target;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
-import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.StsClientBuilder;
+import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
- * Clients made when first asked for. They repeat nothing on their own, and no request takes longer
- * than the contracts say.
+ * The accounts of {@code tasuki.yml} and their credentials. Nothing is made before it is needed.
  */
-public final class ConfiguredAccounts implements AwsAccess, AutoCloseable {
+public final class ConfiguredAccounts implements AutoCloseable {
   private static final Duration REQUEST = Duration.ofSeconds(5);
   private static final Duration CONNECT = Duration.ofSeconds(3);
+  private static final int KEPT = 2_000;
 
   private final SortedMap<String, Account> accounts;
   private final Function<SecretReference, String> secrets;
-  private final SdkHttpClient http =
-      ApacheHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(REQUEST).build();
-
-  private final Map<Place, StsClient> sts = new ConcurrentHashMap<>();
   private final RoleSessions sessions;
+  private final Queue<SdkAutoCloseable> opened = new ConcurrentLinkedQueue<>();
+  private final Supplier<SdkHttpClient> http =
+      Suppliers.memoize(
+          () ->
+              open(
+                  ApacheHttpClient.builder()
+                      .connectionTimeout(CONNECT)
+                      .socketTimeout(REQUEST)
+                      .build()));
+  private final Supplier<AwsCredentialsProvider> worker =
+      Suppliers.memoize(() -> open(DefaultCredentialsProvider.builder().build()));
+  private final Map<String, StsClient> sts = new ConcurrentHashMap<>();
 
-  private record Place(String account, String region) {}
+  /** By account and access key id: whose a key is never changes. */
+  private final Cache<String, GetCallerIdentityResponse> callers =
+      CacheBuilder.newBuilder().maximumSize(KEPT).build();
 
   public ConfiguredAccounts(
       SortedMap<String, Account> accounts, Function<SecretReference, String> secrets) {
+    this(accounts, secrets, InstantSource.system());
+  }
+
+  ConfiguredAccounts(
+      SortedMap<String, Account> accounts,
+      Function<SecretReference, String> secrets,
+      InstantSource clock) {
     this.accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
     this.secrets = secrets;
     this.sessions =
-        new RoleSessions(
-            (account, region) ->
-                sts.computeIfAbsent(
-                    new Place(account.name(), region), _ -> sts(Optional.of(account), region)),
-            secrets,
-            InstantSource.system());
+        new RoleSessions((account, region) -> sts(Optional.of(account), region), secrets, clock);
   }
 
   /** The identity that reads in an account, for requests that are signed without the SDK. */
   public AwsCredentialsProvider reading(String name) {
-    Account account = of(new Target(name, "account", name, "", "", ""));
-    if (account.read().isEmpty()) {
-      return credentials(account);
-    }
-    return () ->
-        sessions.of(
-            new RoleSessions.Wanted(
-                account,
-                account.regions().getFirst(),
-                account.read().get(),
-                SessionNames.WORKER,
-                List.of()));
+    Account account = named(name);
+    return () -> outsideRuns(account, account.read());
   }
 
-  @Override
-  public AwsGrant grant(Attempt attempt, AwsCall call, RequestPurpose purpose, AwsCalls reads) {
-    Target target =
-        call.account().isEmpty()
-            ? attempt.call().target()
-            : new Target(call.account(), "account", call.account(), "", "", "");
-    Account account = of(target);
-    return new AwsGrant(
-        account.name(),
-        call.region().isEmpty() ? region(target) : call.region(),
-        account.endpoint().map(URI::create),
-        credentials(account).resolveCredentials());
+  Collection<Account> all() {
+    return accounts.values();
   }
 
   Optional<Account> find(String account) {
     return Optional.ofNullable(accounts.get(account));
   }
 
-  /**
-   * The account that a target stands in.
-   *
-   * @throws RunbookException {@code TARGET_UNCONFIGURED}
-   */
+  /** Throws {@code TARGET_UNCONFIGURED}. */
+  Account named(String name) {
+    return find(name)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.TARGET_UNCONFIGURED,
+                    "this worker's configuration has no account \"%s\"".formatted(name)));
+  }
+
+  /** The account that a target stands in; throws likewise. */
   Account of(Target target) {
-    return find(target.account()).orElseThrow(() -> unconfigured(target));
+    if (target.account().isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED,
+          "\"%s\" stands in no AWS account; name one in tasuki.yml".formatted(target.name()));
+    }
+    return named(target.account());
   }
 
   /** The region that is meant where a target stands; throws likewise. */
   String region(Target target) {
-    return place(target, of(target)).region();
+    return target.region().isEmpty() ? of(target).regions().getFirst() : target.region();
   }
 
-  /** A client of STS in a region, as the account; empty for the worker's own identity. */
+  /** A shared client of STS, as {@link #identity}. It repeats nothing. */
   StsClient sts(Optional<Account> account, String region) {
-    return configured(StsClient.builder(), account, region).httpClient(http).build();
+    return sts.computeIfAbsent(
+        account.map(Account::name).orElse("") + " " + region,
+        _ -> {
+          StsClientBuilder builder =
+              StsClient.builder()
+                  .region(Region.of(region))
+                  .credentialsProvider(identity(account))
+                  .httpClient(http.get())
+                  .overrideConfiguration(
+                      client ->
+                          client
+                              .apiCallTimeout(REQUEST)
+                              .retryStrategy(AwsRetryStrategy.doNotRetry()));
+          account.flatMap(Account::endpoint).map(URI::create).ifPresent(builder::endpointOverride);
+          return open(builder.build());
+        });
   }
 
-  /** The identity of an account, or the worker's own. */
+  /**
+   * Who assumes roles: the account's keys, read each time so that they can be rotated, or the
+   * worker.
+   */
   AwsCredentialsProvider identity(Optional<Account> account) {
-    return account
-        .map(this::credentials)
-        .orElseGet(() -> DefaultCredentialsProvider.builder().build());
+    Optional<SecretReference> id = account.flatMap(Account::accessKeyId);
+    Optional<SecretReference> key = account.flatMap(Account::secretAccessKey);
+    return id.isPresent() && key.isPresent()
+        ? () -> AwsBasicCredentials.create(secrets.apply(id.get()), secrets.apply(key.get()))
+        : worker.get();
   }
 
-  static RunbookException unconfigured(Target target) {
-    return new RunbookException(
-        RunbookError.TARGET_UNCONFIGURED,
-        target.account().isEmpty()
-            ? "\"%s\" stands in no AWS account; name one in tasuki.yml".formatted(target.name())
-            : "this worker's configuration has no account \"%s\"".formatted(target.account()));
+  /** A session of the role; without a role, {@link #identity}. Throws what the SDK throws. */
+  AwsCredentials credentials(
+      Account account,
+      Optional<AccountRole> role,
+      String region,
+      SessionNames names,
+      Function<AccountRole.Narrowing, List<String>> policies) {
+    return role.map(
+            one ->
+                sessions.of(
+                    new RoleSessions.Wanted(
+                        account, region, one, names, policies.apply(one.sessionPolicy()))))
+        .orElseGet(() -> identity(Optional.of(account)).resolveCredentials());
   }
 
-  private static Place place(Target target, Account account) {
-    String region = target.region();
-    if (region.isEmpty()) {
-      if (account.regions().isEmpty()) {
-        throw new RunbookException(
-            RunbookError.TARGET_UNCONFIGURED,
-            "neither \"%s\" nor its account \"%s\" names a region in tasuki.yml"
-                .formatted(target.name(), account.name()));
+  /** Likewise, without a session policy. */
+  AwsCredentials outsideRuns(Account account, Optional<AccountRole> role) {
+    return credentials(
+        account, role, account.regions().getFirst(), SessionNames.WORKER, _ -> List.of());
+  }
+
+  void expired(AwsCredentials credentials) {
+    sessions.forget(credentials);
+  }
+
+  /** Whose credentials are, as AWS says. Throws what the SDK throws. */
+  GetCallerIdentityResponse caller(Account account, String region, AwsCredentials credentials) {
+    String key = account.name() + " " + credentials.accessKeyId();
+    GetCallerIdentityResponse caller = callers.getIfPresent(key);
+    if (caller == null) {
+      caller =
+          sts(Optional.of(account), region)
+              .getCallerIdentity(
+                  request ->
+                      request.overrideConfiguration(
+                          as ->
+                              as.credentialsProvider(
+                                  StaticCredentialsProvider.create(credentials))));
+      if (caller.account() == null || caller.arn() == null) {
+        throw SdkClientException.create("STS gave no readable answer");
       }
-      region = account.regions().getFirst();
+      callers.put(key, caller);
     }
-    return new Place(account.name(), region);
+    return caller;
   }
 
-  private <B extends AwsClientBuilder<B, ?>> B configured(
-      B builder, Optional<Account> account, String region) {
-    builder
-        .region(Region.of(region))
-        .credentialsProvider(identity(account))
-        .overrideConfiguration(
-            ClientOverrideConfiguration.builder()
-                .apiCallTimeout(REQUEST)
-                .apiCallAttemptTimeout(REQUEST)
-                .retryStrategy(AwsRetryStrategy.doNotRetry())
-                .build());
-    account
-        .flatMap(Account::endpoint)
-        .ifPresent(endpoint -> builder.endpointOverride(URI.create(endpoint)));
-    return builder;
+  /** Why credentials could not be had. Other texts of AWS and of parsers may quote a token. */
+  static String reason(SdkException e) {
+    if (e instanceof AwsServiceException answer && !ErrorCodes.of(answer).is("AccessDenied")) {
+      return "AWS answered %d %s".formatted(answer.statusCode(), ErrorCodes.of(answer).code());
+    }
+    return new AwsFailures()
+        .read(e)
+        .or(() -> new NetworkFailures().read(e))
+        .map(TargetFailure::message)
+        .orElse("STS gave no readable answer");
   }
 
-  private AwsCredentialsProvider credentials(Account account) {
-    if (account.accessKeyId().isEmpty() || account.secretAccessKey().isEmpty()) {
-      return DefaultCredentialsProvider.builder().build();
-    }
-    return StaticCredentialsProvider.create(
-        AwsBasicCredentials.create(
-            secrets.apply(account.accessKeyId().get()),
-            secrets.apply(account.secretAccessKey().get())));
+  private <T extends SdkAutoCloseable> T open(T part) {
+    opened.add(part);
+    return part;
   }
 
   @Override
   public void close() {
-    http.close();
+    opened.forEach(SdkAutoCloseable::close);
   }
 }

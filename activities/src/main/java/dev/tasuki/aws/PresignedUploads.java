@@ -1,13 +1,16 @@
 package dev.tasuki.aws;
 
+import dev.tasuki.aws.limit.ChangeLimits;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.iam.SessionPolicies;
 import dev.tasuki.kubernetes.node.Uploads;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -45,7 +48,7 @@ public final class PresignedUploads implements Uploads {
                                 "https://%s.s3.%s.%s/%s"
                                     .formatted(bucket, region, suffix(region), key))))
             .build();
-    AwsCredentialsIdentity identity = resolved(account);
+    AwsCredentialsIdentity identity = resolved(account, region, bucket);
     return AwsV4HttpSigner.create()
         .sign(
             sign ->
@@ -70,14 +73,26 @@ public final class PresignedUploads implements Uploads {
     return region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
   }
 
-  private AwsCredentialsIdentity resolved(Account account) {
+  private AwsCredentialsIdentity resolved(Account account, String region, String bucket) {
+    ChangeLimits.checkAccount(account, accounts.all());
     try {
-      return accounts.identity(Optional.of(account)).resolveCredentials();
+      AwsCredentials credentials =
+          accounts.credentials(
+              account,
+              account.change(),
+              region,
+              SessionNames.WORKER,
+              narrowing ->
+                  new SessionPolicies("s3", "PutObject")
+                      .ofChange(narrowing, account, region, Map.of("bucket", bucket)));
+      // A signature ends with its session, so the next upload gets a new one.
+      accounts.expired(credentials);
+      return credentials;
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
           "nothing was asked of the cluster: no credentials of the account \"%s\" to sign the upload: %s"
-              .formatted(account.name(), e.getMessage()),
+              .formatted(account.name(), ConfiguredAccounts.reason(e)),
           e);
     }
   }

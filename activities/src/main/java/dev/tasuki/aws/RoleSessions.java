@@ -116,7 +116,7 @@ final class RoleSessions {
     Instant latest = clock.instant().plus(ASKED);
     var given = sts.apply(wanted.account(), wanted.region()).assumeRole(request).credentials();
     if (given == null || given.expiration() == null) {
-      throw SdkClientException.create("STS answered without credentials");
+      throw SdkClientException.create("STS gave no readable answer");
     }
     return new Session(
         AwsSessionCredentials.create(

@@ -5,17 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.iam.LeastRights;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AccountCheckupTest {
   @AutoClose private final LoopbackServer sts = new LoopbackServer(this::serve);
   private int status = 200;
   private String account = "123456789012";
+
+  private TasukiConfiguration empty;
+
+  @BeforeEach
+  void configure(@TempDir Path folder) throws IOException {
+    empty =
+        ConfigurationReader.read(
+                Files.writeString(folder.resolve("tasuki.yml"), "{}"), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+  }
 
   private void serve(HttpExchange exchange) throws IOException {
     String answer =
@@ -34,7 +54,10 @@ class AccountCheckupTest {
   private Diagnosis look() {
     Account shop = FakeAws.shop(Optional.of(sts.url()));
     try (ConfiguredAccounts accounts = FakeAws.clients(shop)) {
-      return new AccountCheckup(shop, accounts, Locale.ENGLISH).look().getFirst();
+      return new AccountCheckup(
+              shop, accounts, () -> new LeastRights(empty, shop, List.of()), Locale.ENGLISH)
+          .look()
+          .getFirst();
     }
   }
 

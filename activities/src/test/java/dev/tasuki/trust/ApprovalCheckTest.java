@@ -1,8 +1,10 @@
 package dev.tasuki.trust;
 
 import static dev.tasuki.activity.RefusedCalls.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.DigestTree;
 import dev.tasuki.attempt.GateProof;
 import dev.tasuki.attempt.GateQuestion;
@@ -53,6 +55,15 @@ class ApprovalCheckTest {
   @Test
   void whatTheRightPersonApprovedMayRun() {
     allowed(run.approvedBy(Forgery.HANAKO));
+  }
+
+  @Test
+  void onlyThoseAreNamedAsApproversWhoseDecisionsWereVerified() {
+    ActionCall call = run.call(Optional.of(run.approvedBy(Forgery.HANAKO)));
+
+    assertThat(run.trust(now).checkChange(call, run.contract(), run.caller()).approvers())
+        .containsExactly(Forgery.HANAKO.name());
+    assertThat(run.trust(now).checkRun(call, run.caller()).approvers()).isEmpty();
   }
 
   @Test

@@ -2,7 +2,9 @@ package dev.tasuki.trust;
 
 import static dev.tasuki.trust.Verdicts.allowed;
 import static dev.tasuki.trust.Verdicts.refused;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -56,6 +58,16 @@ class ChildLineageTest {
   @Test
   void aChildIsBelievedForTheStartOfItsRoot() {
     allowed(child());
+  }
+
+  @Test
+  void theRootOfAChildIsTakenFromTheHistories() {
+    Forgery child = child();
+
+    assertThat(
+            child.trust(Forgery.NOW).checkRun(child.call(Optional.empty()), child.caller()).root())
+        .map(RunReference::workflowId)
+        .contains(Forgery.RUN);
   }
 
   @Test

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Values within maps within maps, by names with dots between. */
-final class DottedPaths {
+public final class DottedPaths {
   private DottedPaths() {}
 
-  static Optional<Object> get(Map<?, ?> within, String path) {
+  public static Optional<Object> get(Map<?, ?> within, String path) {
     int dot = path.indexOf('.');
     if (dot < 0) {
       return Optional.ofNullable(within.get(path));

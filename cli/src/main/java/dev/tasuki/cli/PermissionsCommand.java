@@ -4,14 +4,21 @@ import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.iam.LeastRights;
+import dev.tasuki.iam.RoleTemplates;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -28,9 +35,10 @@ final class PermissionsCommand extends LibraryCommand {
 
   @Option(
       names = "--format",
-      paramLabel = "list|rbac",
+      paramLabel = "FORMAT",
       description =
-          "A list for people (default), or ClusterRoles for kubectl apply: NAME-read and NAME-change.")
+          "list: for people (default). rbac: ClusterRoles for kubectl apply, NAME-read and NAME-change."
+              + " iam: policies by account and identity. cloudformation, terraform: the roles of one account.")
   Format format = Format.list;
 
   @Option(
@@ -39,31 +47,89 @@ final class PermissionsCommand extends LibraryCommand {
       description = "How the names of the ClusterRoles begin; default tasuki.")
   String name = "tasuki";
 
+  @Option(
+      names = "--account",
+      paramLabel = "NAME",
+      description = "Only this account of tasuki.yml.")
+  Optional<String> account = Optional.empty();
+
   /** In small letters, as it is typed. */
   enum Format {
     list,
-    rbac
+    rbac,
+    iam,
+    cloudformation,
+    terraform
   }
 
   @Override
   ExitCode execute() {
-    List<ContractFacts> calls = calls();
+
     terminal()
         .print(
             switch (format) {
-              case list -> list(calls);
-              case rbac -> rbac(ClusterRoles.of(calls));
+              case list -> list(calls());
+              case rbac -> rbac(ClusterRoles.of(calls()));
+              case iam -> iam();
+              case cloudformation -> RoleTemplates.indented(roles().cloudFormation()) + "\n";
+              case terraform -> roles().terraform();
             });
     return ExitCode.DONE;
   }
 
-  private List<ContractFacts> calls() {
+  private Collection<CheckedRunbook> wanted() {
     Library library = library();
-    Collection<CheckedRunbook> wanted =
-        runbooks.isEmpty()
-            ? library.runbooks().values()
-            : runbooks.stream().map(id -> known(library, id)).toList();
-    return wanted.stream().flatMap(runbook -> runbook.calls().stream()).toList();
+    return runbooks.isEmpty()
+        ? library.runbooks().values()
+        : runbooks.stream().map(id -> known(library, id)).toList();
+  }
+
+  private List<ContractFacts> calls() {
+    return wanted().stream().flatMap(runbook -> runbook.calls().stream()).toList();
+  }
+
+  private List<LeastRights> rights(boolean onlyOne) {
+    TasukiConfiguration configured =
+        configuration()
+            .filter(file -> !file.accounts().isEmpty())
+            .orElseThrow(
+                () -> new CliException(ExitCode.WRONG_USAGE, text("permissions.accounts")));
+    List<Account> meant =
+        configured.accounts().values().stream()
+            .filter(one -> account.map(one.name()::equals).orElse(true))
+            .toList();
+    if (meant.isEmpty() || (onlyOne && meant.size() > 1)) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE,
+          text("permissions.account", String.join(", ", configured.accounts().keySet())));
+    }
+    List<PinnedRunbook> pinned = wanted().stream().map(CheckedRunbook::pin).toList();
+    return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
+  }
+
+  private String iam() {
+    Map<String, Object> accounts = new TreeMap<>();
+    for (LeastRights rights : rights(false)) {
+      accounts.put(
+          rights.account().name(),
+          Map.of(
+              "read",
+              rights.read().policies(),
+              "change",
+              rights.change().policies(),
+              "worker",
+              rights.worker().policies()));
+    }
+    return RoleTemplates.indented(accounts) + "\n";
+  }
+
+  private RoleTemplates roles() {
+    LeastRights rights = rights(true).getFirst();
+    if (rights.account().read().isEmpty() && rights.account().change().isEmpty()) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE, text("permissions.roles", rights.account().name()));
+    }
+    return new RoleTemplates(rights);
   }
 
   private String list(List<ContractFacts> calls) {

@@ -39,6 +39,7 @@ final class ArchitectureTest {
     "dev.tasuki.expression..",
     "dev.tasuki.format..",
     "dev.tasuki.given..",
+    "dev.tasuki.iam..",
     "dev.tasuki.installation..",
     "dev.tasuki.json..",
     "dev.tasuki.library..",

@@ -4,6 +4,7 @@ import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.activity.StoreEvidence;
 import dev.tasuki.attempt.TargetRequest;
+import dev.tasuki.aws.AccountAccess;
 import dev.tasuki.aws.AwsFailures;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
@@ -55,6 +56,9 @@ import java.util.Optional;
 final class HandsFactory {
   private static final Duration SLACK_CALL = Duration.ofSeconds(10);
 
+  /** Long enough for another worker to take over the count of a lost one. */
+  private static final Duration COUNTING = Duration.ofSeconds(20);
+
   @Singleton
   @Bean(preDestroy = "close")
   PresignedTokens tokens(ConfiguredAccounts accounts) {
@@ -80,8 +84,13 @@ final class HandsFactory {
 
   @Singleton
   @Bean(preDestroy = "close")
-  SdkCalls aws(ConfiguredAccounts accounts) {
-    return new SdkCalls(accounts);
+  SdkCalls aws(
+      TasukiConfiguration configuration, ConfiguredAccounts accounts, WorkflowClient client) {
+    return new SdkCalls(
+        new AccountAccess(
+            accounts,
+            configuration.clusters().values(),
+            new TemporalTargetCounts(client, COUNTING)));
   }
 
   @Singleton

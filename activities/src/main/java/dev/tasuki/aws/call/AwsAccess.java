@@ -24,8 +24,10 @@ public interface AwsAccess {
   /** Why a request is sent. */
   enum RequestPurpose {
     READ,
-    /** A look at a change that nobody may have approved yet: it counts towards no limit. */
+    /** A look at a change that nobody may have approved yet: its targets count already. */
     REHEARSAL,
+    /** Stops what the attempt began, which no limit may hinder. */
+    STOP,
     CHANGE
   }
 

@@ -43,7 +43,6 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
 
   private static final int READ_TRIES = 3;
   private static final String DRY_RUN = "dryRun";
-  private static final Runnable NO_FENCE = () -> {};
 
   private final AwsAccess access;
   private final RequestRates rates = new RequestRates();
@@ -57,7 +56,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   public AwsAnswer read(Attempt attempt, AwsCall call) {
     for (int tries = 1; ; tries++) {
       try {
-        return send(call, grant(attempt, call, RequestPurpose.READ), NO_FENCE);
+        return send(call, grant(attempt, call, RequestPurpose.READ), () -> {});
       } catch (AwsError e) {
         boolean passing =
             ErrorCodes.throttled(e) || ErrorCodes.expired(e) || ErrorCodes.refusal(e).isEmpty();
@@ -84,7 +83,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
 
   @Override
   public AwsAnswer stop(Attempt attempt, AwsCall call) {
-    return send(call, grant(attempt, call, RequestPurpose.REHEARSAL), NO_FENCE);
+    return send(call, grant(attempt, call, RequestPurpose.STOP), () -> {});
   }
 
   @Override
@@ -94,7 +93,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
       return false;
     }
     try {
-      send(withToken(attempt, call).with(DRY_RUN, true), grant, NO_FENCE);
+      send(withToken(attempt, call).with(DRY_RUN, true), grant, () -> {});
     } catch (AwsError e) {
       if (e.is("DryRunOperation", "DryRunOperationException")) {
         return true;

@@ -5,6 +5,7 @@ import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.KeysCheckup;
 import dev.tasuki.checkup.LeftOut;
@@ -12,12 +13,14 @@ import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
+import dev.tasuki.iam.LeastRights;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.library.Library;
 import dev.tasuki.message.Messages;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
+import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackChannelCheckup;
@@ -70,8 +73,12 @@ final class WorkerParts implements AutoCloseable {
         slack
             .<Checkup>map(api -> new SlackChannelCheckup(api, channel(), language))
             .orElseGet(() -> new LeftOut("slack", messages.text("slack.none"))));
+    CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
     CompletableFuture<SortedMap<String, ClusterRoles>> roles =
-        CompletableFuture.supplyAsync(this::roles);
+        library.thenApply(WorkerParts::roles);
+    CompletableFuture<List<PinnedRunbook>> pinned =
+        library.thenApply(
+            loaded -> loaded.runbooks().values().stream().map(CheckedRunbook::pin).toList());
     configuration
         .clusters()
         .values()
@@ -91,7 +98,11 @@ final class WorkerParts implements AutoCloseable {
                     served(
                         "accounts." + account.name(),
                         account.pool(),
-                        new AccountCheckup(account, accounts, language))));
+                        new AccountCheckup(
+                            account,
+                            accounts,
+                            () -> new LeastRights(configuration, account, pinned.join()),
+                            language))));
     return all;
   }
 
@@ -108,9 +119,9 @@ final class WorkerParts implements AutoCloseable {
   }
 
   /** What each runbook needs. A worker's host may have none but the shipped ones. */
-  private SortedMap<String, ClusterRoles> roles() {
+  private static SortedMap<String, ClusterRoles> roles(Library library) {
     SortedMap<String, ClusterRoles> roles = new TreeMap<>();
-    library().runbooks().forEach((id, runbook) -> roles.put(id, ClusterRoles.of(runbook.calls())));
+    library.runbooks().forEach((id, runbook) -> roles.put(id, ClusterRoles.of(runbook.calls())));
     return roles;
   }
 
