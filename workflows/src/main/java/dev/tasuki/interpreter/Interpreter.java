@@ -56,8 +56,11 @@ public final class Interpreter {
    * <p>3: a read that the run can go on without is given up within seconds; a chosen runbook that
    * was not checked with the run is proposed, and no longer holds it; a history of 20 MiB is full,
    * however few its events.
+   *
+   * <p>4: people are asked about a lost attempt whose repeat is refused, also in an undo and
+   * whatever {@code on-failure} says.
    */
-  public static final int SEMANTICS = 3;
+  public static final int SEMANTICS = 4;
 
   private final Run run;
   private final Guards guards;

@@ -2,11 +2,13 @@ package dev.tasuki.interpreter;
 
 import static dev.tasuki.interpreter.SampleRunbooks.action;
 import static dev.tasuki.interpreter.SampleRunbooks.gated;
+import static dev.tasuki.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.interpreter.SampleRunbooks.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.definition.OnFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.problem.RunbookError;
@@ -15,6 +17,8 @@ import dev.tasuki.run.StepState;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class LostAttemptTest {
   private static final Duration SETTLE = Duration.ofSeconds(20);
@@ -28,6 +32,39 @@ final class LostAttemptTest {
     assertThat(world.tokens().get(0)).isEqualTo(world.tokens().get(1)).hasSizeLessThanOrEqualTo(64);
     assertThat(world.lastCall("cordon").hint().orElseThrow()).containsEntry("evicted", 3);
     assertThat(world.lastCall("cordon").attempt()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(OnFailure.class)
+  void nothingElseIsChangedAfterALostAttemptWhoseRepeatIsRefused(OnFailure then) {
+    World world = lostAndRefused(then).go().pass(SETTLE);
+    world.heldAt("a", "done", "retry", "undo", "abort").hasRan("a", "a");
+    world.happened("a").hasRan("a", "a", "b").ended(RunState.DONE);
+  }
+
+  @Test
+  void aRunOfOlderRulesGoesOnAfterARefusedRepeatAsItsHistorySays() {
+    lostAndRefused(OnFailure.CONTINUE).goBy(3).pass(SETTLE).hasRan("a", "a", "b");
+  }
+
+  private static World lostAndRefused(OnFailure then) {
+    return World.of(onFailure(action("a", "cordon"), then), action("b", "mail"))
+        .loses("cordon")
+        .fails("cordon", RunbookError.TARGET_INVALID);
+  }
+
+  @Test
+  void nothingElseIsUndoneAfterALostUndoWhoseRepeatIsRefused() {
+    World world =
+        World.of(action("a", "cordon"), action("b", "cordon"), action("c", "mail"))
+            .fails("mail", RunbookError.TARGET_INVALID)
+            .loses("uncordon")
+            .fails("uncordon", RunbookError.TARGET_INVALID)
+            .go()
+            .abort("", true)
+            .pass(SETTLE);
+    assertThat(world.ran()).endsWith("b/undo", "b/undo");
+    assertThat(world.happened("b/undo").ended(RunState.ABORTED).ran()).endsWith("a/undo");
   }
 
   @Test

@@ -19,9 +19,9 @@ import javax.tools.ToolProvider;
  */
 enum ChangedBuild {
   /** As {@code docs/changing-workflows.md} says: a number more, and both behind it. */
-  BEHIND_THE_VERSION(4, "run.memory.semantics >= 4"),
+  BEHIND_THE_VERSION(5, "run.memory.semantics >= 5"),
   /** For every run, whatever rules it began with. */
-  FOR_EVERYBODY(3, "run.memory.semantics >= 1");
+  FOR_EVERYBODY(4, "run.memory.semantics >= 1");
 
   static final String TIMER = "by the rules of 4";
   static final String OLD_MESSAGE = "Every step is done.";
@@ -48,7 +48,7 @@ enum ChangedBuild {
     // The number is a constant: javac copies it into the class that uses it.
     Path interpreter = copy(home, folder, Path.of("interpreter", "Interpreter.java"));
     Path workflow = copy(home, folder, Path.of("workflow", "RunbookWorkflow.java"));
-    replace(interpreter, "int SEMANTICS = 3;", "int SEMANTICS = " + semantics + ";");
+    replace(interpreter, "int SEMANTICS = 4;", "int SEMANTICS = " + semantics + ";");
     replace(
         interpreter,
         "run.memory.durationFrom = Optional.of(run.now);",

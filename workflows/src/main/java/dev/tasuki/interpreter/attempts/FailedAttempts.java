@@ -134,7 +134,8 @@ final class FailedAttempts {
     String why =
         "an earlier attempt was lost, and a later one failed: %s %s"
             .formatted(failure.code().id(), failure.message());
-    if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
+    if (run.memory.semantics >= 4
+        || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
       lost.askWhatHappened(node, why);
     } else {
       run.ends.fail(node, failure.code(), why, StepState.UNKNOWN);
