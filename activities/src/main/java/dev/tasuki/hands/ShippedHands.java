@@ -53,7 +53,7 @@ import dev.tasuki.kubernetes.workload.RolloutStatusHand;
 import dev.tasuki.kubernetes.workload.ScaleHand;
 import dev.tasuki.kubernetes.workload.SetResourcesHand;
 import dev.tasuki.mesh.CheckMeshHand;
-import dev.tasuki.outbound.Systems;
+import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.people.TaskHand;
 import java.time.InstantSource;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class ShippedHands {
       AwsCalls aws,
       ParameterSecrets awsSecrets,
       InstallationHands installation,
-      Systems systems) {
+      MonitoringApis monitoring) {
     InstantSource clock = InstantSource.system();
     ToolJob tool = new ToolJob(clusters, works);
     List<Hand<?, ?>> hands =
@@ -126,7 +126,10 @@ public final class ShippedHands {
             new UncordonNodeHand(clusters),
             new UntaintNodeHand(clusters),
             new WaitForHand(clusters, clock));
-    return installation.on(systems, aws).with(hands);
+    return installation
+        .on(monitoring.systems(), aws)
+        .with(SystemHands.on(monitoring, aws))
+        .with(hands);
   }
 
   /** The hands where nothing but clusters is configured. */
@@ -138,7 +141,7 @@ public final class ShippedHands {
         SdkCalls.NONE,
         ParameterSecrets.NONE,
         InstallationHands.NONE,
-        Systems.NONE);
+        MonitoringApis.NONE);
   }
 
   /** The hands with no system to work on, to see which there are. */

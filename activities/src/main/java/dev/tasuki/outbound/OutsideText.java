@@ -16,6 +16,11 @@ public final class OutsideText {
     return ShortText.of(UNSEEN.matcher(text.replaceAll("\\R", "\n")).replaceAll(""), most);
   }
 
+  /** As one line that a spreadsheet does not take for a formula, should it be exported. */
+  public static String title(String text, int most) {
+    return ShortText.of(line(text, most).replaceFirst("^[-=+@]", "'$0"), most);
+  }
+
   /** As one line. */
   public static String line(String text, int most) {
     return ShortText.of(lines(text, Integer.MAX_VALUE).replaceAll("\\s+", " ").strip(), most);

@@ -5,6 +5,7 @@ import dev.tasuki.json.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -86,17 +87,15 @@ public final class SystemAnswer {
     return has(pointer) ? list(pointer) : List.of();
   }
 
-  /** The first entries of an object of texts, such as labels, each as one bounded line. */
-  public SortedMap<String, String> lines(String pointer, int mostEntries, int longest) {
-    SortedMap<String, String> lines = new TreeMap<>();
-    part(pointer, JsonNode::isObject).properties().stream()
-        .limit(mostEntries)
-        .forEach(
-            entry ->
-                lines.put(
-                    OutsideText.line(secrets.removedFromData(entry.getKey()), longest),
-                    new SystemAnswer(system, entry.getValue(), secrets).line("", longest)));
-    return lines;
+  /** An object of texts, such as labels, as they are. */
+  public SortedMap<String, String> texts(String pointer) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> entry : part(pointer, JsonNode::isObject).properties()) {
+      texts.put(
+          secrets.removedFromData(entry.getKey()),
+          new SystemAnswer(system, entry.getValue(), secrets).text(""));
+    }
+    return texts;
   }
 
   /** The failure for a part that makes no sense. */

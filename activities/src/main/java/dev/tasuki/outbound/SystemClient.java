@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
@@ -55,6 +56,13 @@ public final class SystemClient {
 
   public String name() {
     return system.name();
+  }
+
+  /** Its name and where it is, for an approval to rest on. */
+  public String identity() {
+    return Stream.of("url", "events-url", "tenant", "account", "region")
+        .flatMap(key -> system.setting(key).stream())
+        .collect(Collectors.joining(", ", name() + " (", ")"));
   }
 
   /** A secret that the system has. From now on it is removed from the system's answers. */

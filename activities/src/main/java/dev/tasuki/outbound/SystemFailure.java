@@ -35,8 +35,12 @@ public final class SystemFailure extends RuntimeException {
   public static <T> T afterChange(Supplier<T> rest) {
     try {
       return rest.get();
-    } catch (SystemFailure | RunbookException e) {
-      throw new SystemFailure(new TargetFailure.Unanswered(String.valueOf(e.getMessage())));
+    } catch (RuntimeException e) {
+      throw new SystemFailure(
+          new TargetFailure.Unanswered(
+              e instanceof SystemFailure || e instanceof RunbookException
+                  ? String.valueOf(e.getMessage())
+                  : e.getClass().getSimpleName()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.trust;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.record.AlertOrigin;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,15 +12,20 @@ import java.util.Optional;
  * @param requester name of whoever asked for the run
  * @param approvers whose signed approvals were verified for this change, sorted
  * @param root the run whose start was signed, if this one runs inside it
+ * @param alert that started the run, or the one around it
  */
 public record Proven(
-    boolean aside, String requester, List<String> approvers, Optional<RunReference> root) {
+    boolean aside,
+    String requester,
+    List<String> approvers,
+    Optional<RunReference> root,
+    Optional<AlertOrigin> alert) {
   public Proven {
     approvers = List.copyOf(approvers);
   }
 
   /** Of a call that nobody approved, in a run without a parent. */
   public Proven(boolean aside, String requester) {
-    this(aside, requester, List.of(), Optional.empty());
+    this(aside, requester, List.of(), Optional.empty(), Optional.empty());
   }
 }

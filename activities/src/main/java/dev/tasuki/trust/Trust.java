@@ -56,8 +56,9 @@ public final class Trust implements Credentials {
 
   @Override
   public Proven checkRun(ActionCall call, Caller caller) {
-    String requester = lineage.of(call, caller).start().requester().name();
-    return new Proven(false, requester, List.of(), lineage.root(caller));
+    StartRecord start = lineage.of(call, caller).start();
+    return new Proven(
+        false, start.requester().name(), List.of(), lineage.root(caller), start.alert());
   }
 
   @Override
@@ -74,7 +75,11 @@ public final class Trust implements Credentials {
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
     List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
     return new Proven(
-        written.aside(), origin.start().requester().name(), approvers, lineage.root(caller));
+        written.aside(),
+        origin.start().requester().name(),
+        approvers,
+        lineage.root(caller),
+        origin.start().alert());
   }
 
   @Override

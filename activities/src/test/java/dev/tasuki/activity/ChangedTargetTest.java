@@ -10,14 +10,17 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.aws.ChangedInstances;
+import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.hands.ShippedHands;
+import dev.tasuki.hands.SystemHands;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.drain.ChangedDrains;
 import dev.tasuki.kubernetes.node.ChangedNodes;
+import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.ChangedChannels;
@@ -140,6 +143,11 @@ class ChangedTargetTest {
         // What a person does rests on no facts that a hand reads.
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
         .filter(contract -> !ShippedHands.unconnected().contractOnly(contract.name()))
+        // The sandbox has their stand-ins, and its ChangedSystemsTest has each of them.
+        .filter(
+            contract ->
+                SystemHands.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
+                    .noneMatch(hand -> hand.contract().equals(contract)))
         .filter(contract -> !ON_A_REAL_CONTROL_PLANE.containsKey(contract.name()))
         .toList();
   }

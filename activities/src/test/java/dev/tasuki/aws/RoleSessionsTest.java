@@ -83,7 +83,8 @@ class RoleSessionsTest {
   }
 
   private static String approvedBy(String... people) {
-    return SessionNames.of(RUN, new Proven(false, "ichiro", List.of(people), Optional.empty()))
+    return SessionNames.of(
+            RUN, new Proven(false, "ichiro", List.of(people), Optional.empty(), Optional.empty()))
         .source();
   }
 

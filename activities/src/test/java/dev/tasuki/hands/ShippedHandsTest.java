@@ -43,7 +43,7 @@ class ShippedHandsTest {
         .filteredOn(type -> !type.getPackageName().equals(PostMessageHand.class.getPackageName()))
         .extracting(JavaClass::getName)
         .containsExactlyInAnyOrderElementsOf(
-            shipped.all().stream().map(hand -> hand.getClass().getName()).toList());
+            shipped.all().stream().map(hand -> hand.getClass().getName()).distinct().toList());
     assertThat(shipped.all())
         .allMatch(hand -> StandardCatalogue.get().all().contains(hand.contract()));
   }

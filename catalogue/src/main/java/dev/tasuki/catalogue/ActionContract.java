@@ -105,6 +105,7 @@ public record ActionContract<I extends Record, O>(
         base.inputs().stream()
             .filter(one -> variant.allowed(one.name()).filter(List::isEmpty).isEmpty())
             .map(one -> varied.narrowed(one, variant))
+            .map(one -> varied.risk.changes() ? one : one.namingNoTarget())
             .toList();
     ContractSchema schema =
         new ContractSchema(

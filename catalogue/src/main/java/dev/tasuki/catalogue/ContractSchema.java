@@ -79,6 +79,11 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
       return narrowed(recordOfInputs(path, inside), leftOut, namesTarget, words, inside);
     }
 
+    /** The same in a variant that changes nothing. */
+    Input namingNoTarget() {
+      return narrowed(type, preset, false, words, fields);
+    }
+
     private Input narrowed(
         ValueType type,
         Optional<String> preset,

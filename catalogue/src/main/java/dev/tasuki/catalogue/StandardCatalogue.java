@@ -2,6 +2,7 @@ package dev.tasuki.catalogue;
 
 import dev.tasuki.catalogue.alert.AlertState;
 import dev.tasuki.catalogue.alert.QueryAlerts;
+import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
 import dev.tasuki.catalogue.alert.Silence;
 import dev.tasuki.catalogue.alert.Unsilence;
@@ -63,12 +64,14 @@ import dev.tasuki.catalogue.mesh.CheckMesh;
 import dev.tasuki.catalogue.people.CallPhone;
 import dev.tasuki.catalogue.people.CreateTicket;
 import dev.tasuki.catalogue.people.DoTask;
+import dev.tasuki.catalogue.people.FindTickets;
 import dev.tasuki.catalogue.people.GetTicket;
 import dev.tasuki.catalogue.people.NotifyPeople;
 import dev.tasuki.catalogue.people.PagerEvent;
 import dev.tasuki.catalogue.people.PagerIncident;
 import dev.tasuki.catalogue.people.SendMail;
 import dev.tasuki.catalogue.people.UpdateTicket;
+import dev.tasuki.catalogue.pipeline.RunPipeline;
 import dev.tasuki.catalogue.probe.DnsLookup;
 import dev.tasuki.catalogue.probe.HttpProbe;
 import dev.tasuki.catalogue.probe.InspectTls;
@@ -147,6 +150,11 @@ public final class StandardCatalogue {
               CreateTicket.CONTRACT,
               DoTask.CONTRACT,
               GetTicket.CONTRACT,
+              FindTickets.CONTRACT,
+              QueryDatadog.CONTRACT,
+              RunPipeline.GITHUB,
+              RunPipeline.GITLAB,
+              RunPipeline.CODEPIPELINE,
               PagerEvent.CONTRACT,
               PagerIncident.CONTRACT,
               SendMail.CONTRACT,

@@ -6,7 +6,6 @@ import dev.tasuki.record.Target;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,18 +39,20 @@ public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowL
    * @throws RunbookException with {@code TARGET_UNCONFIGURED} unless there is exactly one
    */
   public NamedSystem choose(String name, Target target, SystemKind... kinds) {
-    String wanted = name.isEmpty() ? words(kinds) : name + ", " + words(kinds);
-    return nearest(system -> name.isEmpty() || system.name().equals(name), wanted, target, kinds);
+    return having(name, "", target, kinds);
   }
 
   /** Likewise, the one that has a key such as {@code projects.ops}. */
-  public NamedSystem having(String key, Target target, SystemKind... kinds) {
-    return nearest(system -> system.has(key), words(kinds) + ", " + key, target, kinds);
-  }
-
-  private NamedSystem nearest(
-      Predicate<NamedSystem> fits, String wanted, Target target, SystemKind... kinds) {
-    List<NamedSystem> fitting = serving(target, kinds).stream().filter(fits).toList();
+  public NamedSystem having(String name, String key, Target target, SystemKind... kinds) {
+    String wanted =
+        Stream.of(name, words(kinds), key)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", "));
+    List<NamedSystem> fitting =
+        serving(target, kinds).stream()
+            .filter(system -> name.isEmpty() || system.name().equals(name))
+            .filter(system -> key.isEmpty() || system.has(key))
+            .toList();
     int best = fitting.stream().mapToInt(system -> nearness(system, target)).max().orElse(0);
     List<NamedSystem> found =
         fitting.stream().filter(system -> nearness(system, target) == best).toList();

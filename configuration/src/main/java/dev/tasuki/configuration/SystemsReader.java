@@ -43,6 +43,10 @@ final class SystemsReader {
     Optional<SystemKind> kind =
         in.required("kind", ValueForm.oneOf(KINDS, "kind of system", "kinds"))
             .map(word -> SystemKind.valueOf(word.toUpperCase(Locale.ROOT).replace("-", "_")));
+    if (kind.isEmpty()) {
+      // Which keys it may have depends on its kind.
+      in.yaml().unread().forEach(entry -> in.yaml().skip(entry.name()));
+    }
     SystemsReader keys =
         kind.map(new SystemsReader(in)::keysOf).orElseGet(() -> new SystemsReader(in));
     return new NamedSystem(
@@ -77,7 +81,8 @@ final class SystemsReader {
               .login()
               .require("url", "token", "projects")
               .mapping("projects", like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
-              .mapping("priorities", like(".{1,60}", "Highest"), settings);
+              .mapping(
+                  "priorities", like("sev[1-4]", "sev1"), like(".{1,60}", "Highest"), settings);
       case GITHUB ->
           http("https://api.github.com")
               .secret("token")
@@ -90,7 +95,7 @@ final class SystemsReader {
               .mapping("projects", like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop"), settings);
       case CODEPIPELINE ->
           aws()
-              .require("account", "projects")
+              .require("account", "region", "projects")
               .mapping("projects", like("[-\\w.@]{1,100}", "shop-release"), settings);
       case SMTP -> smtp().sender();
       case SES -> aws().require("account", "region").sender();
@@ -185,11 +190,16 @@ final class SystemsReader {
   }
 
   private <T> SystemsReader mapping(String key, ValueForm<T> form, Map<String, T> into) {
+    return mapping(key, ENTRY, form, into);
+  }
+
+  private <T> SystemsReader mapping(
+      String key, ValueForm<String> names, ValueForm<T> form, Map<String, T> into) {
     in.<T>entries(
             key,
             entry -> {
               if (entry.value() instanceof Scalar value) {
-                return ENTRY.read(entry.key(), in).flatMap(_ -> form.read(value, in));
+                return names.read(entry.key(), in).flatMap(_ -> form.read(value, in));
               }
               in.wrongKind("\"" + entry.name() + "\"", entry.value(), "text");
               return Optional.empty();

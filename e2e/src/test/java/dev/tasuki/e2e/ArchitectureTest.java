@@ -84,6 +84,7 @@ final class ArchitectureTest {
     "dev.tasuki.certificate..",
     "dev.tasuki.certmanager..",
     "dev.tasuki.evidence..",
+    "dev.tasuki.github..",
     "dev.tasuki.hands..",
     "dev.tasuki.helm..",
     "dev.tasuki.knowledge..",
@@ -92,10 +93,13 @@ final class ArchitectureTest {
     "dev.tasuki.probe..",
     "dev.tasuki.kubernetes..",
     "dev.tasuki.mesh..",
+    "dev.tasuki.monitoring..",
     "dev.tasuki.outbound..",
     "dev.tasuki.pager..",
     "dev.tasuki.people..",
+    "dev.tasuki.pipeline..",
     "dev.tasuki.slack..",
+    "dev.tasuki.ticket..",
     "dev.tasuki.trust.."
   };
   private static final String[] APPLICATIONS = {

@@ -46,6 +46,16 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
                 0,
                 SandboxOptions.Cluster.REAL,
                 Locale.ENGLISH));
+    Path runbooks = install(id, folder, sandbox);
+    OwnRunbook own = new OwnRunbook(sandbox, id);
+    Library library = Library.load(List.of(runbooks), StandardCatalogue.get());
+    assertThat(library.problems()).isEmpty();
+    own.cluster().allow(ClusterRoles.of(library.find(id).orElseThrow().calls()));
+    return own;
+  }
+
+  /** Lets any sandbox know the runbook; returns the folder that it is copied to. */
+  static Path install(String id, Path folder, Sandbox sandbox) throws IOException {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     try (InputStream text = OwnRunbook.class.getResourceAsStream(id + ".yaml")) {
       Files.write(runbooks.resolve(id + ".yaml"), Objects.requireNonNull(text, id).readAllBytes());
@@ -54,11 +64,7 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
         sandbox.configuration(),
         Files.readString(sandbox.configuration())
             .replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
-    OwnRunbook own = new OwnRunbook(sandbox, id);
-    Library library = Library.load(List.of(runbooks), StandardCatalogue.get());
-    assertThat(library.problems()).isEmpty();
-    own.cluster().allow(ClusterRoles.of(library.find(id).orElseThrow().calls()));
-    return own;
+    return runbooks;
   }
 
   RealCluster cluster() {

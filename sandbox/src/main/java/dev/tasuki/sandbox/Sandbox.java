@@ -11,6 +11,7 @@ import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MotoServer;
 import dev.tasuki.sandbox.process.TemporalServer;
+import dev.tasuki.sandbox.systems.SystemsStandIn;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.net.URI;
@@ -47,6 +48,7 @@ public final class Sandbox implements AutoCloseable {
   private final KubernetesCluster kubernetes;
   private final SandboxSlack slack;
   private final AwsStandIn aws;
+  private final SystemsStandIn systems;
   private final SandboxCluster cluster;
   private ChildProcess temporal;
   private final ChildProcess moto;
@@ -69,6 +71,7 @@ public final class Sandbox implements AutoCloseable {
                           tools.python(), options.ports().moto(), folder.log("moto"))));
       this.kubernetes = part(startCluster());
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
+      this.systems = part(new SystemsStandIn());
       this.temporal = done(server);
       this.moto = done(amazon);
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
@@ -84,6 +87,7 @@ public final class Sandbox implements AutoCloseable {
               people,
               alertToken,
               slack.settings(),
+              systems,
               options.neighbour(),
               options.language()));
     } catch (RuntimeException e) {
@@ -166,6 +170,10 @@ public final class Sandbox implements AutoCloseable {
     return slack;
   }
 
+  public SystemsStandIn systems() {
+    return systems;
+  }
+
   public StarterApi api() {
     return api;
   }
@@ -197,6 +205,7 @@ public final class Sandbox implements AutoCloseable {
    * @return the last answer; status 0 when there was none for minutes
    */
   public StarterApi.Answer sendAlert(String body) {
+    systems.alerted(body);
     return api.insist(ALERT, () -> postAlert(body));
   }
 

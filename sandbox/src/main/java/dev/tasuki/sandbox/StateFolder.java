@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.systems.SystemsStandIn;
 import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,6 +85,7 @@ final class StateFolder implements AutoCloseable {
       List<DemoPerson> people,
       String alertToken,
       SlackSettings slack,
+      SystemsStandIn systems,
       boolean neighbour,
       Locale language) {}
 
@@ -98,7 +100,9 @@ final class StateFolder implements AutoCloseable {
     SigningKeys keys = SigningKeys.make("sandbox");
     secret("signing-key", keys.privateText());
     facts.people().forEach(person -> secret(person.name() + "-token", person.token()));
-    text(configuration(), yaml(facts, keys), false);
+    secret("systems-token", facts.systems().token());
+    String systems = facts.systems().configuration(reference("systems-token"));
+    text(configuration(), yaml(facts, keys) + systems, false);
   }
 
   /** Writes a kubeconfig that only its owner reads, and says where it is. */

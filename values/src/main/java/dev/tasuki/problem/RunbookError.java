@@ -131,6 +131,10 @@ public enum RunbookError {
       REFUSED,
       "What is to be paused, resumed or closed is so already, or this order is too old."),
   UNDO_ASKED("TSK342", REFUSED, "Taking this back may do harm itself; a person has to order it."),
+  SYSTEM_MISSING(
+      "TSK345",
+      REFUSED,
+      "A step needs a system that tasuki.yml does not name; nothing was started."),
   // Targets.
   TARGET_TRANSIENT(
       "TSK401", TRANSIENT, "The target had passing trouble; the request had no effect."),

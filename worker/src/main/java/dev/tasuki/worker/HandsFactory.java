@@ -9,6 +9,7 @@ import dev.tasuki.aws.AwsFailures;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
 import dev.tasuki.aws.PresignedUploads;
+import dev.tasuki.aws.PrometheusSigning;
 import dev.tasuki.aws.generic.ParameterSecrets;
 import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.Secrets;
@@ -22,6 +23,7 @@ import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.container.PodWorks;
 import dev.tasuki.kubernetes.node.Uploads;
+import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.pager.PageGroups;
@@ -190,7 +192,8 @@ final class HandsFactory {
                 aws,
                 ParameterSecrets.of(configuration, secrets),
                 installation,
-                systems)
+                new MonitoringApis(
+                    systems, system -> new PrometheusSigning(accounts, system)::headers))
             .with(more.hands()),
         engine,
         credentials,

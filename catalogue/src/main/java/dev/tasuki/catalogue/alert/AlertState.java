@@ -30,7 +30,14 @@ public final class AlertState {
               example = "{ alertname: KubeNodeNotReady, node: n1 }")
           @Preset("{}")
           @Bounds(max = "20")
-          Map<String, String> matchers) {
+          Map<String, String> matchers,
+      @Describe(
+              value =
+                  "The system, as tasuki.yml names it; empty for the one that serves the target.",
+              example = "main")
+          @Preset("")
+          @Bounds(pattern = "[-a-z0-9]{0,63}")
+          String system) {
     public Input {
       matchers = Collections.unmodifiableSortedMap(new TreeMap<>(matchers));
     }

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -30,7 +31,8 @@ public final class QueryAlerts {
           @Bounds(max = "20")
           Map<String, String> matchers,
       @Describe(value = "Also those that are silenced.", example = "true") @Preset("false")
-          boolean silenced) {
+          boolean silenced,
+      @SameAs(AlertState.Input.class) String system) {
     public Input {
       matchers = Collections.unmodifiableSortedMap(new TreeMap<>(matchers));
     }

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,9 @@ public final class Silence {
           .summary("Silences alerts for a while, in the name of the run.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
-          .undoneBy("alertmanager.unsilence", "key")
+          .undoneBy("alertmanager.unsilence", "key", "system")
           .dryRun(Fidelity.FULL)
+          .approvalRestsOn("system", "matchers")
           .integration("Alertmanager: POST /api/v2/silences")
           .manual(
               "amtool silence add --duration=${input.expires} --comment=${input.key} LABEL=VALUE")
@@ -53,7 +55,8 @@ public final class Silence {
               example = "{ alertname: KubeNodeNotReady }")
           @Preset("{}")
           @Bounds(max = "20")
-          Map<String, String> matchers) {
+          Map<String, String> matchers,
+      @SameAs(AlertState.Input.class) String system) {
     public Input {
       matchers = Collections.unmodifiableSortedMap(new TreeMap<>(matchers));
     }

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 
 /**
@@ -20,6 +21,7 @@ public final class Unsilence {
           .repeat(Repeat.SAFE)
           .needsNoUndo("What would be silenced again is heard meanwhile.")
           .dryRun(Fidelity.FULL)
+          .approvalRestsOn("system")
           .integration("Alertmanager: DELETE /api/v2/silence")
           .manual("amtool silence expire SILENCE_ID_OF_${input.key}")
           .build();
@@ -30,7 +32,8 @@ public final class Unsilence {
       @Describe(value = "The key it was made with.", example = "node-replace-prod-a")
           @Targets
           @Bounds(min = "1", max = "200")
-          String key) {}
+          String key,
+      @SameAs(AlertState.Input.class) String system) {}
 
   public record Output(
       @Describe(value = "False if there was none to lift.", example = "true") boolean changed) {}

@@ -20,6 +20,7 @@ public final class CreateTicket {
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
           .needsNoUndo("A ticket stays; its closing is part of the work.")
+          .approvalRestsOn("system", "project")
           .integration("tracker: search and create issues in the project")
           .manual("Create a ticket in ${input.project}: ${input.title}")
           .build();
@@ -53,7 +54,18 @@ public final class CreateTicket {
           @Bounds(pattern = "(sev[1-4])?")
           String severity,
       @Describe(value = "More labels.", example = "[ security ]") @Preset("[]") @Bounds(max = "20")
-          List<String> labels) {
+          List<String> labels,
+      @Describe(
+              value =
+                  "Account id in Jira Cloud, user name in Data Center, login in GitHub; empty for nobody.",
+              example = "hanako")
+          @Preset("")
+          @Bounds(pattern = "[-A-Za-z0-9_.:@]{0,128}")
+          String assignee,
+      @Describe(value = "The day by which it is due; empty for none.", example = "2027-01-15")
+          @Preset("")
+          @Bounds(pattern = "([0-9]{4}-[0-9]{2}-[0-9]{2})?")
+          String due) {
     public Input {
       labels = List.copyOf(labels);
     }

@@ -33,5 +33,8 @@ public final class GetTicket {
               value = "Where it is shown.",
               example = "https://tracker.example.com/browse/OPS-1234")
           @Bounds(max = "2000")
-          String url) {}
+          String url,
+      @Describe(value = "The day by which it is due; empty for none.", example = "2027-01-15")
+          @Bounds(max = "10")
+          String due) {}
 }

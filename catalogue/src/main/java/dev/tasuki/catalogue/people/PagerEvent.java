@@ -22,6 +22,7 @@ public final class PagerEvent {
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .needsNoUndo("A page to people stays; it changes no system.")
+          .approvalRestsOn("system")
           .integration("pager: send events to the service")
           .manual("Page ${input.service}: ${input.op} ${input.key}: ${input.summary}")
           .variants(

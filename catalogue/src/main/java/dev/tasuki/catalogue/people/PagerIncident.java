@@ -3,6 +3,8 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.alert.AlertState;
 import java.time.Instant;
 
 /**
@@ -22,7 +24,8 @@ public final class PagerIncident {
   public record Input(
       @Describe(value = "The key it was triggered with.", example = "INC-2026-0142")
           @Bounds(min = "1", max = "255")
-          String key) {}
+          String key,
+      @SameAs(AlertState.Input.class) String system) {}
 
   public record Output(
       @Describe(

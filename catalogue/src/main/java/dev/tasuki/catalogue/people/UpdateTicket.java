@@ -19,6 +19,7 @@ public final class UpdateTicket {
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
           .needsNoUndo("A comment stays; it changes no system.")
+          .approvalRestsOn("system", "project")
           .integration("tracker: comment on and move issues")
           .manual("Comment on ${input.id}: ${input.comment}")
           .build();
@@ -37,7 +38,18 @@ public final class UpdateTicket {
       @Describe(value = "The status to give it; empty to leave it.", example = "Done")
           @Preset("")
           @Bounds(max = "63")
-          String status) {}
+          String status,
+      @Describe(
+              value =
+                  "Account id in Jira Cloud, user name in Data Center, login in GitHub; empty to leave it.",
+              example = "hanako")
+          @Preset("")
+          @Bounds(pattern = "[-A-Za-z0-9_.:@]{0,128}")
+          String assignee,
+      @Describe(value = "The day by which it is due; empty to leave it.", example = "2027-01-15")
+          @Preset("")
+          @Bounds(pattern = "([0-9]{4}-[0-9]{2}-[0-9]{2})?")
+          String due) {}
 
   public record Output(
       @Describe(value = "False if comment and status were there.", example = "true")

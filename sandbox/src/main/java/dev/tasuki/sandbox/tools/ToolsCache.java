@@ -31,10 +31,14 @@ public final class ToolsCache {
       set -e
       mkdir -p "$1"
       cd "$1"
-      rm -f prometheus_*.deb
-      apt-get download prometheus
-      dpkg -x prometheus_*.deb .
-      rm prometheus_*.deb
+      rm -f "$2"_*.deb
+      apt-get download "$2"
+      dpkg -x "$2"_*.deb .
+      rm "$2"_*.deb
+      if [ "$2" = prometheus-alertmanager ]; then
+        # Debian compiles the folder of its templates in. This one is relative, and as long.
+        LC_ALL=C sed -i 's,/usr/share/prometheus/,.././share/prometheus/,g' "usr/bin/$2"
+      fi
       """;
 
   private final Path home;
@@ -145,16 +149,27 @@ public final class ToolsCache {
           "\"promtool\" and \"prometheus\" are not on the PATH, and this is no Debian that has a"
               + " package of them; install Prometheus 2.42 or newer");
     }
-    return PrometheusPrograms.in(
-        cache.of("prometheus", List.of(), this::unpack).resolve("usr").resolve("bin"));
+    return PrometheusPrograms.in(programsOfPackage("prometheus"));
   }
 
-  private void unpack(Path ready) throws IOException {
-    progress.accept(messages.text("prometheus.fetching", ready));
+  /** Alertmanager, found as {@link #fetchPrometheus} finds Prometheus. Run it in its own folder. */
+  public Path fetchAlertmanager() {
+    String debian = "prometheus-alertmanager";
+    return onPath("alertmanager")
+        .or(() -> onPath(debian))
+        .orElseGet(() -> programsOfPackage(debian).resolve(debian));
+  }
+
+  private Path programsOfPackage(String name) {
+    return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
+  }
+
+  private void unpack(String name, Path ready) throws IOException {
+    progress.accept(messages.text(name + ".fetching", ready));
     Command.run(
-        List.of("sh", "-c", UNPACK, "sh", ready.toString()),
+        List.of("sh", "-c", UNPACK, "sh", ready.toString(), name),
         Map.of(),
-        "fetch the Debian package prometheus (as root, apt-get update may help)",
+        "fetch the Debian package " + name + " (as root, apt-get update may help)",
         _ -> {});
   }
 

@@ -97,7 +97,10 @@ public final class WantedRuns {
           Fitted fitted = runbook.fit(match.parameters());
           var _ = runbook.parameters(fitted.values());
           outcome = "not-allowed";
-          wanted.add(wanted(integration, runbook, match, target, fitted, alert));
+          WantedRun run = wanted(integration, runbook, match, target, fitted, alert);
+          outcome = "refused";
+          targets.checkSystems(runbook.pin(), target, run.start().mode());
+          wanted.add(run);
         } catch (RunbookException e) {
           unstarted.add(new Unstarted(alert, id, outcome, named, e));
         }

@@ -4,8 +4,10 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.starter.text.Bounded;
 import java.util.Collection;
@@ -36,6 +38,17 @@ public final class ConfiguredTargets {
       case ACCOUNT -> lookup.of(configured(configuration.accounts(), "account", name));
       case NONE -> none(runbook, name);
     };
+  }
+
+  /**
+   * Checks that a run which may change something has the systems that its steps need.
+   *
+   * @throws RunbookException {@code SYSTEM_MISSING}
+   */
+  public void checkSystems(PinnedRunbook runbook, Target target, Mode mode) {
+    if (mode == Mode.EXECUTE) {
+      new NeededSystems(configuration.systems(), runbook, lookup::find).check(target);
+    }
   }
 
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */

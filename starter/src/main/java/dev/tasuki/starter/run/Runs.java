@@ -282,6 +282,7 @@ public final class Runs {
     Mode mode = mode(request.mode());
     allowances.check(
         person, Verb.ofMode(mode.word()), runbook.definition().id(), target.environment());
+    targets.checkSystems(runbook.pin(), target, mode);
     String reason = Bounded.line(request.reason().orElse(""), REASON);
     String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
     return new RunStart(

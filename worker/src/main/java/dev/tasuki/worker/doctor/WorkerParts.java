@@ -3,6 +3,7 @@ package dev.tasuki.worker.doctor;
 import dev.tasuki.aws.AccountCheckup;
 import dev.tasuki.aws.ConfiguredAccounts;
 import dev.tasuki.aws.PresignedTokens;
+import dev.tasuki.aws.PrometheusSigning;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.CheckedRunbook;
@@ -10,24 +11,31 @@ import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.KeysCheckup;
 import dev.tasuki.checkup.LeftOut;
 import dev.tasuki.checkup.PayloadCheckup;
+import dev.tasuki.configuration.NamedSystem;
 import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
+import dev.tasuki.hands.SystemCheckup;
 import dev.tasuki.iam.LeastRights;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.library.Library;
 import dev.tasuki.message.Messages;
+import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
+import dev.tasuki.outbound.Systems;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackChannelCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,6 +55,7 @@ final class WorkerParts implements AutoCloseable {
   private final PresignedTokens tokens;
   private final ConfiguredClusters clusters;
   private final Optional<SlackApi> slack;
+  private final MonitoringApis systems;
 
   WorkerParts(TasukiConfiguration configuration, Secrets secrets, Locale language) {
     this.configuration = configuration;
@@ -58,6 +67,10 @@ final class WorkerParts implements AutoCloseable {
     this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find);
     this.tokens = new PresignedTokens(accounts, Clock.systemUTC());
     this.clusters = new ConfiguredClusters(configuration.clusters(), tokens);
+    this.systems =
+        new MonitoringApis(
+            new Systems(configuration.systems(), secrets::find),
+            system -> new PrometheusSigning(accounts, system)::headers);
     this.slack =
         configuration
             .slack()
@@ -103,7 +116,20 @@ final class WorkerParts implements AutoCloseable {
                             accounts,
                             () -> new LeastRights(configuration, account, pinned.join()),
                             language))));
+    for (NamedSystem system : configuration.systems().byName().values()) {
+      Checkup checkup = new SystemCheckup(system, systems, language);
+      all.add(
+          system.targets().isEmpty() ? checkup : served(checkup.part(), poolOf(system), checkup));
+    }
     return all;
+  }
+
+  /** Of one of its targets; one that this worker serves, if there is any. */
+  private Optional<String> poolOf(NamedSystem system) {
+    TargetLookup targets = new TargetLookup(configuration);
+    return system.targets().stream()
+        .map(name -> targets.find(name).flatMap(Target::pool).orElse(Management.DEFAULT_POOL))
+        .max(Comparator.comparing(configuration.worker().pools()::contains));
   }
 
   private String channel() {

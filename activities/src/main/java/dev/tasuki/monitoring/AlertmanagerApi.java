@@ -1,0 +1,79 @@
+package dev.tasuki.monitoring;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.json.Json;
+import dev.tasuki.outbound.OutsideText;
+import dev.tasuki.outbound.StepMarks;
+import dev.tasuki.outbound.SystemAnswer;
+import dev.tasuki.outbound.SystemClient;
+import dev.tasuki.outbound.SystemRequest;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.AlertOrigin;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The alerts and silences of one Alertmanager, by its API v2. */
+record AlertmanagerApi(MonitoringApis apis, SystemClient client) {
+  SystemRequest request(String method, String path, Object... values) {
+    return apis.request(client, method, "/api/v2" + path, values);
+  }
+
+  /** Those that fire, silenced ones too; oldest first. */
+  List<SystemAnswer> alerts(Map<String, String> matchers) {
+    SystemRequest request = request("GET", "/alerts");
+    MetricLabels.matchers(matchers).forEach(matcher -> request.query("filter", matcher));
+    return request.read().list("").stream()
+        .sorted(Comparator.comparing(alert -> alert.instant("/startsAt")))
+        .toList();
+  }
+
+  /** Empty if it does not fire any more. */
+  Optional<SystemAnswer> alert(AlertOrigin origin) {
+    // Any other name may have been shortened or cleaned on its way into the run.
+    boolean exact = origin.name().matches("[-\\w:.]{1,150}");
+    return alerts(exact ? Map.of("alertname", origin.name()) : Map.of()).stream()
+        .filter(
+            alert ->
+                origin.identity().equals(alert.text("/fingerprint"))
+                    || origin.identity().equals(Json.digest(alert.texts("/labels"))))
+        .findFirst();
+  }
+
+  static boolean silenced(SystemAnswer alert) {
+    return alert.text("/status/state").equals("suppressed");
+  }
+
+  /** The silences of this run and key, also those that have ended. */
+  List<SystemAnswer> silences(ActionCall call, String key) {
+    String mark = mark(call, key);
+    return request("GET", "/silences").read().list("").stream()
+        .filter(silence -> silence.text("/comment").endsWith(mark))
+        .toList();
+  }
+
+  List<SystemAnswer> lastingSilences(ActionCall call, String key) {
+    return silences(call, key).stream()
+        .filter(silence -> !silence.text("/status/state").equals("expired"))
+        .toList();
+  }
+
+  /** Key and run for people, then the step's token, then the mark of run and key. */
+  static String comment(ActionCall call, String key) {
+    return "%s (%s)\n%s %s"
+        .formatted(
+            OutsideText.line(key, 200), call.run().workflowId(), call.token(), mark(call, key));
+  }
+
+  private static String mark(ActionCall call, String key) {
+    return StepMarks.of(call.run().firstRunId(), key);
+  }
+
+  static RunbookException needsMatchers() {
+    return new RunbookException(
+        RunbookError.INPUT_INVALID,
+        "no alert started this run, so the step has to say which alerts it means; give it \"matchers\"");
+  }
+}

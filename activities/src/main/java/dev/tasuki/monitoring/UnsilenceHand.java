@@ -1,0 +1,40 @@
+package dev.tasuki.monitoring;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.alert.Unsilence;
+import dev.tasuki.catalogue.alert.Unsilence.Input;
+import dev.tasuki.catalogue.alert.Unsilence.Output;
+import dev.tasuki.outbound.SystemAnswer;
+import java.util.List;
+import java.util.Map;
+
+/** Expires the silences of a run and key: replicas that were apart may each have made one. */
+public record UnsilenceHand(MonitoringApis apis) implements PreparingHand<Input, Output> {
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return Unsilence.CONTRACT;
+  }
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    AlertmanagerApi api = apis.alertmanager(input.system(), attempt);
+    List<SystemAnswer> silences = api.lastingSilences(attempt.call(), input.key());
+    Map<String, String> facts = Map.of("system", api.client().identity());
+    List<String> effects =
+        List.of("lifts this run's silence in \"%s\"".formatted(api.client().name()));
+    if (silences.isEmpty()) {
+      return Prepared.nothing(facts, effects, new Output(false), false);
+    }
+    return Prepared.change(
+        facts,
+        effects,
+        () -> {
+          silences.forEach(
+              silence -> api.request("DELETE", "/silence/{}", silence.id("/id")).change(attempt));
+          return new Output(true);
+        });
+  }
+}

@@ -1,0 +1,116 @@
+package dev.tasuki.pager;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.people.PagerEvent;
+import dev.tasuki.catalogue.people.PagerEvent.Input;
+import dev.tasuki.catalogue.people.PagerEvent.Output;
+import dev.tasuki.configuration.SystemKind;
+import dev.tasuki.outbound.OutsideText;
+import dev.tasuki.outbound.SystemAnswer;
+import dev.tasuki.outbound.SystemClient;
+import dev.tasuki.outbound.SystemFailure;
+import dev.tasuki.outbound.Systems;
+import dev.tasuki.problem.RunbookException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends one event by PagerDuty's Events API v2, which joins those of one key. */
+public record PagerEventHand(Systems systems) implements PreparingHand<Input, Output> {
+  private static final Logger LOG = LoggerFactory.getLogger(PagerEventHand.class);
+  private static final String FIRST_SENT = "firstSent";
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return PagerEvent.CONTRACT;
+  }
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    String service = "services." + input.service();
+    SystemClient client =
+        systems.client(
+            systems
+                .configured()
+                .having("", service, attempt.call().target(), SystemKind.PAGERDUTY));
+    Map<String, String> facts = Map.of("system", client.identity());
+    List<String> effects =
+        List.of("sends \"%s\" to the pager of \"%s\"".formatted(input.op(), input.service()));
+    Map<String, Object> event =
+        new TreeMap<>(
+            Map.of(
+                "routing_key",
+                client.secret(service),
+                "event_action",
+                input.op(),
+                "dedup_key",
+                input.key()));
+    if (input.op().equals("trigger")) {
+      Optional<String> over = resolvedMeanwhile(client, input, attempt);
+      if (over.isPresent()) {
+        return Prepared.nothing(facts, effects, new Output(true, over.get()), true);
+      }
+      event.put("payload", payload(input, attempt.call()));
+    }
+    return Prepared.change(
+        facts,
+        effects,
+        () -> {
+          attempt.progress(
+              Map.of(
+                  FIRST_SENT,
+                  attempt
+                      .lastProgress()
+                      .getOrDefault(
+                          FIRST_SENT, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())));
+          SystemAnswer answer =
+              client.requestBelow("events-url", "POST", "/v2/enqueue").json(event).change(attempt);
+          if (!answer.text("/status").equals("success")) {
+            throw answer.unexpected("/status");
+          }
+          return new Output(true, "");
+        });
+  }
+
+  private static Map<String, Object> payload(Input input, ActionCall call) {
+    String summary = OutsideText.title(input.summary(), 1_024);
+    // PagerDuty refuses an empty one, and a page must not fail for an alert without text.
+    return Map.of(
+        "summary",
+        summary.isEmpty() ? call.run().workflowId() : summary,
+        "severity",
+        input.severity(),
+        "source",
+        call.target().isPlace() ? call.target().name() : "tasuki",
+        "custom_details",
+        Map.of("run", call.run().workflowId()));
+  }
+
+  /** The incident of a lost attempt, if it is over already: its key would now open another. */
+  private static Optional<String> resolvedMeanwhile(
+      SystemClient client, Input input, Attempt attempt) {
+    if (!(attempt.lastProgress().get(FIRST_SENT) instanceof String sent)
+        || !client.system().has(PagerDutyIncidents.API_KEY)) {
+      return Optional.empty();
+    }
+    try {
+      return new PagerDutyIncidents(client)
+          .newest(input.key())
+          .filter(incident -> incident.text("/status").equals("resolved"))
+          .filter(incident -> !incident.instant("/created_at").isBefore(Instant.parse(sent)))
+          .map(incident -> incident.id("/id"));
+    } catch (SystemFailure | RunbookException e) {
+      LOG.warn("paging again without a look at the incident: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+}

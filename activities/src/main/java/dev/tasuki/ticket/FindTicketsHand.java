@@ -1,0 +1,45 @@
+package dev.tasuki.ticket;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHand;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.people.FindTickets;
+import dev.tasuki.catalogue.people.FindTickets.FoundTicket;
+import dev.tasuki.catalogue.people.FindTickets.Input;
+import dev.tasuki.catalogue.people.FindTickets.Output;
+import dev.tasuki.outbound.StepMarks;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds tickets. By its key, also one that was opened a moment ago. */
+public record FindTicketsHand(Trackers trackers) implements ReadingHand<Input, Output> {
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return FindTickets.CONTRACT;
+  }
+
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    Tracker tracker = trackers.ofProject(input.project(), attempt);
+    List<String> labels = input.labels().stream().map(tracker::label).toList();
+    Stream<Tracker.Ticket> fitting =
+        input.key().isEmpty()
+            ? tracker.search(labels, input.closed()).stream()
+            : tracker.withKey(StepMarks.of(input.key()), attempt.call()).stream()
+                .filter(ticket -> ticket.labels().containsAll(labels));
+    List<FoundTicket> found =
+        fitting
+            .filter(ticket -> input.closed() || !ticket.closed())
+            .limit(20)
+            .map(
+                ticket ->
+                    new FoundTicket(
+                        ticket.id(),
+                        ticket.title(),
+                        ticket.status(),
+                        ticket.closed(),
+                        ticket.url()))
+            .toList();
+    return new Output(!found.isEmpty(), found);
+  }
+}

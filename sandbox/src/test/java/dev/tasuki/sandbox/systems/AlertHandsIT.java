@@ -1,0 +1,171 @@
+package dev.tasuki.sandbox.systems;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.alert.AlertState;
+import dev.tasuki.catalogue.alert.QueryAlerts;
+import dev.tasuki.catalogue.alert.Silence;
+import dev.tasuki.catalogue.alert.Unsilence;
+import dev.tasuki.configuration.SystemKind;
+import dev.tasuki.outbound.StepMarks;
+import dev.tasuki.outbound.SystemRequest;
+import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.Ports;
+import dev.tasuki.sandbox.tools.NeededTool;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** On a real Alertmanager, and the same on the sandbox's stand-in, which keeps the two alike. */
+final class AlertHandsIT {
+  private static final String ADDRESS = "127.0.0.1:" + Ports.free();
+  private static final String ODD = "a\"b\\n,c=~.*} \n日本語";
+
+  @TempDir static Path folder;
+  @AutoClose static @Nullable ChildProcess server;
+  @AutoClose private final SystemsFixture on = new SystemsFixture();
+
+  @BeforeAll
+  static void start() throws IOException {
+    Path program = NeededTool.fetch("Alertmanager", ToolsCache::fetchAlertmanager).get();
+    Path settings =
+        Files.writeString(
+            folder.resolve("settings.yml"),
+            "{ route: { receiver: none }, receivers: [ { name: none } ] }");
+    List<String> command =
+        List.of(
+            "sh",
+            "-c",
+            "cd \"${0%/*}\" && exec \"$0\" \"$@\"",
+            program.toString(),
+            "--config.file=" + settings,
+            "--storage.path=" + folder,
+            "--web.listen-address=" + ADDRESS,
+            "--cluster.listen-address=");
+    server =
+        ChildProcess.start(
+                new ChildProcess.Launch(
+                    "alertmanager", command, new TreeMap<>(), folder.resolve("log")))
+            .awaitReady(Duration.ofMinutes(1), () -> Http.ok("http://" + ADDRESS + "/-/ready"));
+  }
+
+  private SystemRequest request(String method, String path) {
+    return on.apis()
+        .systems()
+        .choose("", on.attempt, SystemKind.ALERTMANAGER)
+        .request(method, path);
+  }
+
+  private void fire(boolean real, String name, Stream<String> nodes) {
+    if (real) {
+      on.configure(on.played.url() + "/alerts", "http://" + ADDRESS);
+    }
+    request("POST", "/api/v2/alerts")
+        .json(
+            nodes
+                .map(
+                    node ->
+                        Map.of(
+                            "labels",
+                            Map.of("alertname", name, "node", node),
+                            "annotations",
+                            Map.of("description", "\u001b" + "x".repeat(600))))
+                .toList())
+        .change(on.attempt);
+  }
+
+  private AlertState.Output state(Map<String, String> matchers) {
+    return on.act(AlertState.CONTRACT, new AlertState.Input(matchers, ""));
+  }
+
+  private boolean lift() {
+    return on.act(Unsilence.CONTRACT, new Unsilence.Input(ODD, "")).changed();
+  }
+
+  private static Silence.Input silence(int hours, Map<String, String> matchers) {
+    return new Silence.Input(ODD, Duration.ofHours(hours), matchers, "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSilenceIsMadeOnceFoundAgainExtendedAndLiftedOnlyByItsRun(boolean real) {
+    fire(real, "Odd", Stream.of(ODD, "other"));
+    Map<String, String> odd = Map.of("node", ODD);
+    assertThat(on.probe(Silence.CONTRACT, silence(2, odd)))
+        .isInstanceOf(ProbeAnswer.DidNotHappen.class);
+    Silence.Output made = on.act(Silence.CONTRACT, silence(2, odd));
+    assertThat(on.probe(Silence.CONTRACT, silence(2, odd))).isEqualTo(StepMarks.found(made));
+    assertThat(state(odd)).extracting("count", "silenced").containsExactly(1L, true);
+    assertThat(
+            on.act(
+                    QueryAlerts.CONTRACT,
+                    new QueryAlerts.Input(Map.of("alertname", "Odd"), false, ""))
+                .count())
+        .isEqualTo(1);
+
+    on.attempt.step = "later";
+    assertThat(on.act(Silence.CONTRACT, silence(1, odd)).changed()).isFalse();
+    assertThat(on.probe(Silence.CONTRACT, silence(3, odd)))
+        .isInstanceOf(ProbeAnswer.DidNotHappen.class);
+    assertThat(on.act(Silence.CONTRACT, silence(3, odd)))
+        .extracting("changed", "silenceId")
+        .containsExactly(true, made.silenceId());
+
+    String ours = on.attempt.run;
+    on.attempt.run = "another";
+    assertThat(lift()).isFalse();
+    on.attempt.run = ours;
+    assertThat(lift()).isTrue();
+    assertThat(lift()).isFalse();
+    assertThat(state(odd)).extracting("firing", "silenced").containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theRunsOwnAlertIsKnownAmongAThousand(boolean real) {
+    fire(real, "Storm", IntStream.range(0, 1_000).mapToObj(i -> "n" + i));
+    assertThatThrownBy(() -> state(Map.of())).hasMessageContaining("no alert started this run");
+    startedBy("one that is over");
+    assertThat(state(Map.of()).firing()).isFalse();
+    assertThat(on.act(Silence.CONTRACT, silence(1, Map.of())).changed()).isFalse();
+
+    startedBy(
+        request("GET", "/api/v2/alerts")
+            .query("filter", "node=\"n7\"")
+            .read()
+            .text("/0/fingerprint"));
+    on.act(Silence.CONTRACT, silence(1, Map.of()));
+    assertThat(state(Map.of())).extracting("count", "silenced").containsExactly(1L, true);
+    QueryAlerts.Output loud =
+        on.act(
+            QueryAlerts.CONTRACT, new QueryAlerts.Input(Map.of("alertname", "Storm"), false, ""));
+    assertThat(loud.count()).isEqualTo(999);
+    assertThat(loud.alerts())
+        .hasSize(100)
+        .allMatch(alert -> alert.summary().equals("x".repeat(511) + "…"));
+  }
+
+  private void startedBy(String fingerprint) {
+    on.attempt.alert =
+        Optional.of(new AlertOrigin("main", fingerprint, "Storm", "", "", Instant.EPOCH));
+  }
+}

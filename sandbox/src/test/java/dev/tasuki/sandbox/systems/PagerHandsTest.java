@@ -1,0 +1,79 @@
+package dev.tasuki.sandbox.systems;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.tasuki.catalogue.people.PagerEvent;
+import dev.tasuki.catalogue.people.PagerIncident;
+import dev.tasuki.outbound.SystemFailure;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.sandbox.standin.Moment;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class PagerHandsTest {
+  @AutoClose private final SystemsFixture on = new SystemsFixture();
+
+  static PagerEvent.Input event(String op) {
+    return new PagerEvent.Input(op, "INC-1", "sre", SystemsFixture.HOSTILE, "critical");
+  }
+
+  private void send(String step, String op) {
+    on.attempt.step = step;
+    on.act(PagerEvent.CONTRACT, event(op));
+  }
+
+  private PagerIncident.Output incident() {
+    return on.act(PagerIncident.CONTRACT, new PagerIncident.Input("INC-1", ""));
+  }
+
+  @Test
+  void anIncidentIsFollowedToItsEndAndAnotherStepPagesAnew() {
+    assertThat(incident().status()).isEqualTo("none");
+    send("one", "trigger");
+    assertThat(on.lastBody().at("/payload/summary").asText())
+        .startsWith("'=cmd")
+        .doesNotContainPattern("\\p{C}");
+    assertThat(incident())
+        .extracting("acknowledged", "assignedTo", "level")
+        .containsExactly(false, "Hanako Yamada", 1L);
+    send("two", "acknowledge");
+    send("three", "resolve");
+    assertThat(incident())
+        .extracting("status", "acknowledged", "by")
+        .containsExactly("resolved", true, "Hanako Yamada");
+    send("four", "trigger");
+    assertThat(incident().status()).isEqualTo("triggered");
+  }
+
+  @Test
+  void aLostPageWakesNobodyTwiceEvenIfItWasResolvedMeanwhile() {
+    on.lose("/enqueue", Moment.AFTER_EFFECT, PagerEvent.CONTRACT, event("trigger"));
+    send("step", "trigger");
+    send("a person", "resolve");
+    send("step", "trigger");
+    assertThat(on.effects()).containsExactly("page", "resolve");
+  }
+
+  @Test
+  void aPageThatNeverArrivedIsSentAgainWhileIncidentsCannotBeRead() {
+    on.lose("/enqueue", Moment.BEFORE_EFFECT, PagerEvent.CONTRACT, event("trigger"));
+    on.answer(request -> request.method().equals("GET"), 503, "");
+    send("step", "trigger");
+    assertThat(on.effects()).containsExactly("page");
+  }
+
+  @Test
+  void aStormIsToldHowLongToWait() {
+    SystemFailure failure =
+        catchThrowableOfType(
+            SystemFailure.class,
+            () -> IntStream.range(0, 1_000).forEach(i -> send("step" + i, "trigger")));
+    assertThat(failure.how())
+        .extracting("code", "retryAfter")
+        .containsExactly(RunbookError.TARGET_THROTTLED, Optional.of(Duration.ofMinutes(1)));
+  }
+}
