@@ -1,8 +1,5 @@
 package dev.tasuki.catalogue.aws.operation;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +34,14 @@ final class ModelFile {
   }
 
   AwsService.Metadata metadata() {
-    return read("service", AwsService.Metadata.class);
+    ModelEntry one = read("service");
+    return new AwsService.Metadata(
+        one.text("title"),
+        one.text("uid"),
+        one.text("sdkPackage"),
+        one.text("sdkClient"),
+        one.text("command"),
+        one.text("iamPrefix"));
   }
 
   List<String> operationNames() {
@@ -48,32 +52,93 @@ final class ModelFile {
     return entries.containsKey(OPERATION + name);
   }
 
-  /** In the file it only names its actions. */
   AwsOperation operation(String name) {
-    ObjectNode operation = read(OPERATION + name, ObjectNode.class);
-    ArrayNode actions = operation.arrayNode();
-    operation
-        .path("iam")
-        .forEach(one -> actions.add(read("action " + one.asText(), ObjectNode.class)));
-    operation.set("iam", actions);
-    return Json.read(operation.toString(), AwsOperation.class);
+    ModelEntry one = read(OPERATION + name);
+    return new AwsOperation(
+        one.text("name"),
+        one.text("sdkMethod"),
+        one.text("sdkRequest"),
+        one.text("command"),
+        one.text("input"),
+        one.text("output"),
+        one.findText("token"),
+        one.is("streams"),
+        one.find("paging", ModelEntry.class).map(ModelFile::paging),
+        one.each("waiters", ModelFile::waiter),
+        one.texts("errors"),
+        one.findText("access"),
+        one.texts("iam").stream().map(action -> iamAction(read("action " + action))).toList());
+  }
+
+  private static AwsOperation.Paging paging(ModelEntry one) {
+    return new AwsOperation.Paging(
+        one.texts("inputTokens"),
+        one.texts("outputTokens"),
+        one.findText("limit"),
+        one.findText("more"),
+        one.texts("results"));
+  }
+
+  private static AwsOperation.Waiter waiter(ModelEntry one) {
+    return new AwsOperation.Waiter(
+        one.text("name"),
+        one.get("delaySeconds", Integer.class),
+        one.get("attempts", Integer.class),
+        one.each("acceptors", ModelFile::acceptor));
+  }
+
+  private static AwsOperation.Acceptor acceptor(ModelEntry one) {
+    return new AwsOperation.Acceptor(
+        one.text("state"),
+        one.text("matcher"),
+        one.findText("argument"),
+        one.get("expected", Object.class));
   }
 
   AwsShape shape(String name) {
-    return read("shape " + name, AwsShape.class);
+    ModelEntry one = read("shape " + name);
+    return new AwsShape(
+        AwsShape.Type.valueOf(one.text("type")),
+        one.each("members", ModelFile::member),
+        one.texts("words"),
+        one.findText("min"),
+        one.findText("max"),
+        one.is("union"));
+  }
+
+  private static AwsShape.Member member(ModelEntry one) {
+    return new AwsShape.Member(
+        one.text("name"),
+        one.text("apiName"),
+        one.findText("renamed"),
+        one.text("shape"),
+        one.is("required"),
+        one.is("secret"));
   }
 
   Optional<AwsOperation.IamAction> action(String name) {
     return Optional.of("action " + name)
         .filter(entries::containsKey)
-        .map(key -> read(key, AwsOperation.IamAction.class));
+        .map(key -> iamAction(read(key)));
   }
 
-  private <T> T read(String key, Class<T> type) {
+  private static AwsOperation.IamAction iamAction(ModelEntry one) {
+    return new AwsOperation.IamAction(
+        one.text("action"),
+        one.findText("access"),
+        one.each("resources", ModelFile::resource),
+        one.texts("dependent"));
+  }
+
+  private static AwsOperation.ResourceType resource(ModelEntry one) {
+    return new AwsOperation.ResourceType(one.text("name"), one.text("arn"), one.is("required"));
+  }
+
+  private ModelEntry read(String key) {
     String json = entries.get(key);
     if (json == null) {
       throw new IllegalArgumentException(file + " has no " + key);
     }
-    return Json.read(json, type);
+    return ModelEntry.parse(json);
   }
 }
