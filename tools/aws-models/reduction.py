@@ -14,10 +14,10 @@ COMMANDS = {"codedeploy": "deploy", "config": "configservice", "s3": "s3api"}
 
 # Members to which the SDK gives another name, by service, shape and name in the API.
 RENAMED = {
-    "cloudformation ListStacksInput StackStatusFilter": "StackStatusFilters",
+    "cloudformation ListStacksInput StackStatusFilter": "stackStatusFilters",
     "cognito-idp AccountTakeoverActionType Notify": "SendNotification",
     "dynamodb AttributeValue NULL": "NUL",
-    "ec2 FpgaImage Public": "IsPublic",
+    "ec2 FpgaImage Public": "isPublic",
     "ec2 Image Public": "PublicLaunchPermissions",
     "s3 CopyObjectRequest Bucket": "DestinationBucket",
     "s3 CopyObjectRequest Key": "DestinationKey",
@@ -25,6 +25,17 @@ RENAMED = {
     "s3 UploadPartCopyRequest Key": "DestinationKey",
     "sns AddPermissionInput AWSAccountId": "AWSAccountIds",
     "sns AddPermissionInput ActionName": "ActionNames",
+}
+
+# Members that the SDK has, but cannot send.
+UNSENDABLE = {
+    # They need SigV4a, and so a native library.
+    "events PutEventsRequest EndpointId",
+    "sesv2 SendBulkEmailRequest EndpointId",
+    "sesv2 SendEmailRequest EndpointId",
+    # A map in botocore, a list of maps in the SDK.
+    "health EntityFilter tags",
+    "health EventFilter tags",
 }
 
 # Optional in the model, but with this SDK nothing else names what is to be changed.
@@ -185,8 +196,10 @@ class Reduction:
                 raise ValueError(f"the SDK has no class for the structure {name} of {self.service}")
             in_sdk = self.sdk.members(model_class)
             for api_name, member in shape["members"].items():
-                renamed = RENAMED.get(f"{self.service} {name} {api_name}")
-                if found := self.in_sdk(renamed or api_name, shape, in_sdk):
+                full_name = f"{self.service} {name} {api_name}"
+                renamed = RENAMED.get(full_name)
+                found = self.in_sdk(renamed or api_name, shape, in_sdk)
+                if found and full_name not in UNSENDABLE:
                     required = api_name in shape.get("required", []) or f"{name} {api_name}" in REQUIRED
                     members.append({**self.member(api_name, member, *found), "renamed": renamed, "required": required})
         else:

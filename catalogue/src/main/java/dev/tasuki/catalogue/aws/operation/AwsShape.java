@@ -51,7 +51,7 @@ public record AwsShape(
       String shape,
       boolean required,
       boolean secret) {
-    /** What {@code SdkField.memberName()} says. */
+    /** What {@code SdkField.memberName()} says; for EC2's {@code Return} that is {@link #name}. */
     public String sdkName() {
       return renamed.orElse(apiName);
     }
