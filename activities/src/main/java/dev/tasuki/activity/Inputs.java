@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Reads the inputs of an action strictly: nothing unknown, nothing missing, nothing out of bounds.
  * The checker has proved most of it; what templates gave is only known now.
  */
-final class Inputs {
+public final class Inputs {
   /** A list can have thousands of wrong items, and the failure stands in the history. */
   private static final int MOST_COMPLAINTS = 10;
 
@@ -34,7 +34,7 @@ final class Inputs {
    *
    * @throws RunbookException {@code INPUT_INVALID}
    */
-  static <I extends Record> I decode(
+  public static <I extends Record> I decode(
       ActionContract<I, ?> contract, SortedMap<String, Object> given) {
     String action = contract.name();
     // Constants that this release does not list are left to the hand: another one checked the run.

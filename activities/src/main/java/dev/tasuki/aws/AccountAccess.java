@@ -7,6 +7,7 @@ import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.aws.limit.ChangeLimits;
 import dev.tasuki.aws.limit.GlobalServices;
 import dev.tasuki.aws.limit.TargetCounts;
+import dev.tasuki.configuration.AccountRole;
 import dev.tasuki.configuration.AwsPartitions;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
@@ -68,6 +69,11 @@ public final class AccountAccess implements AwsAccess {
   @Override
   public void expired(AwsGrant grant) {
     accounts.expired(grant.credentials());
+  }
+
+  @Override
+  public Optional<String> changeRole(Attempt attempt) {
+    return accounts.of(attempt.call().target()).change().map(AccountRole::arn);
   }
 
   /** A request that names its account has its region from {@code tasuki.yml} too. */

@@ -129,7 +129,8 @@ public final class ShippedHands {
     return installation
         .on(monitoring.systems(), aws)
         .with(SystemHands.on(monitoring, aws))
-        .with(hands);
+        .with(hands)
+        .with(TypedAwsHands.on(aws, clock));
   }
 
   /** The hands where nothing but clusters is configured. */

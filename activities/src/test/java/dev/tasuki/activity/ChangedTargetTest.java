@@ -17,6 +17,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.hands.SystemHands;
+import dev.tasuki.hands.TypedAwsHands;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.drain.ChangedDrains;
 import dev.tasuki.kubernetes.node.ChangedNodes;
@@ -32,6 +33,7 @@ import io.temporal.common.converter.EncodedValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +150,11 @@ class ChangedTargetTest {
             contract ->
                 SystemHands.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
                     .noneMatch(hand -> hand.contract().equals(contract)))
+        // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.
+        .filter(
+            contract ->
+                TypedAwsHands.on(SdkCalls.NONE, InstantSource.system()).stream()
+                    .noneMatch(hand -> hand.contract().name().equals(contract.name())))
         .filter(contract -> !ON_A_REAL_CONTROL_PLANE.containsKey(contract.name()))
         .toList();
   }

@@ -25,7 +25,8 @@ class HandContractsTest {
     SortedMap<String, Object> example = new TreeMap<>();
     for (ContractSchema.Input input : ContractSchema.of(contract).inputs()) {
       switch (input.type()) {
-        case ValueType.Listing list -> example.put(input.name(), List.of("one"));
+        case ValueType.Listing list ->
+            example.put(input.name(), List.of(list.of() instanceof ValueType.Int ? 1L : "one"));
         case ValueType.Mapping map -> example.put(input.name(), new TreeMap<String, Object>());
         case ValueType other -> example.put(input.name(), input.example());
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand;
@@ -24,7 +25,10 @@ class ShippedHandsTest {
   private static final List<JavaClass> WRITTEN =
       new ClassFileImporter()
           .importUrl(Hand.class.getProtectionDomain().getCodeSource().getLocation()).stream()
-              .filter(type -> type.isAssignableTo(Hand.class) && !type.isInterface())
+              .filter(
+                  type ->
+                      type.isAssignableTo(Hand.class)
+                          && !type.getModifiers().contains(JavaModifier.ABSTRACT))
               .toList();
 
   private final HandList shipped = ShippedHands.unconnected();

@@ -55,6 +55,14 @@ public sealed interface Inverse {
       return new ByAction(action, with, more, asked);
     }
 
+    /** With each of these two inputs in the place of the other. */
+    public ByAction swapping(String one, String other) {
+      SortedMap<String, String> more = new TreeMap<>(with);
+      more.put(one, other);
+      more.put(other, one);
+      return new ByAction(action, more, constants, asked);
+    }
+
     /** To be asked for. */
     public ByAction askedFor() {
       return new ByAction(action, with, constants, true);

@@ -23,6 +23,18 @@ import dev.tasuki.catalogue.aws.ReplaceInstance;
 import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.catalogue.aws.RunCommand;
 import dev.tasuki.catalogue.aws.SupportCase;
+import dev.tasuki.catalogue.aws.procedure.CutOverDatabase;
+import dev.tasuki.catalogue.aws.procedure.GrowVolume;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
+import dev.tasuki.catalogue.aws.procedure.ReleaseInstance;
+import dev.tasuki.catalogue.aws.procedure.RestoreDatabase;
+import dev.tasuki.catalogue.aws.procedure.RestoreVersions;
+import dev.tasuki.catalogue.aws.procedure.RevertRestore;
+import dev.tasuki.catalogue.aws.procedure.ShiftTraffic;
+import dev.tasuki.catalogue.aws.procedure.SnapshotSet;
+import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
+import dev.tasuki.catalogue.aws.procedure.UpdateCluster;
+import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup;
 import dev.tasuki.catalogue.certmanager.RenewCertificate;
 import dev.tasuki.catalogue.helm.HelmHistory;
 import dev.tasuki.catalogue.helm.HelmRollback;
@@ -108,6 +120,18 @@ public final class StandardCatalogue {
               RunAutomation.CONTRACT,
               RunCommand.CONTRACT,
               SupportCase.CONTRACT,
+              CutOverDatabase.CONTRACT,
+              GrowVolume.CONTRACT,
+              IsolateInstance.CONTRACT,
+              ReleaseInstance.CONTRACT,
+              RestoreDatabase.CONTRACT,
+              RestoreVersions.CONTRACT,
+              RevertRestore.CONTRACT,
+              ShiftTraffic.CONTRACT,
+              SnapshotSet.CONTRACT,
+              UpdateAddon.CONTRACT,
+              UpdateCluster.CONTRACT,
+              UpdateNodegroup.CONTRACT,
               RenewCertificate.CONTRACT,
               HelmHistory.CONTRACT,
               HelmRollback.CONTRACT,

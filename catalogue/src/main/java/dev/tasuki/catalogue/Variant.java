@@ -82,6 +82,11 @@ public final class Variant {
     return with(contract -> contract.permissions(List.of(needed)));
   }
 
+  /** Replaces the permissions by these of AWS. */
+  public Variant iam(String... actions) {
+    return with(contract -> contract.permissions(List.of()).iam(actions));
+  }
+
   public Variant approvalRestsOn(String... facts) {
     return with(contract -> contract.approvalRestsOn(facts));
   }

@@ -86,7 +86,8 @@ class SentencesTest {
 
   /** A more general sentence must not take the place of another, nor lose a value of it. */
   @ParameterizedTest
-  @ValueSource(strings = {"sentences", "runs", "hands", "requests", "trials", "catalogue"})
+  @ValueSource(
+      strings = {"sentences", "runs", "hands", "awsactions", "requests", "trials", "catalogue"})
   void everySentenceIsFoundAsItself(String file) {
     ResourceBundle english = ResourceBundle.getBundle("dev.tasuki.message." + file, Locale.ENGLISH);
     ResourceBundle japanese =

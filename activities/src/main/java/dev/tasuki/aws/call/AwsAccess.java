@@ -21,6 +21,11 @@ public interface AwsAccess {
   /** AWS says that these credentials have expired: they are not to be given again. */
   default void expired(AwsGrant grant) {}
 
+  /** The ARN of the role that changes the attempt's target; empty if its account has none. */
+  default Optional<String> changeRole(Attempt attempt) {
+    return Optional.empty();
+  }
+
   /** Why a request is sent. */
   enum RequestPurpose {
     READ,

@@ -1,6 +1,7 @@
 package dev.tasuki.aws.call;
 
 import dev.tasuki.activity.Attempt;
+import java.util.Optional;
 
 /**
  * Calls AWS for all hands. Each method throws {@link AwsError} where AWS answers with an error.
@@ -31,4 +32,9 @@ public interface AwsCalls {
    * @return whether AWS was asked
    */
   boolean rehearse(Attempt attempt, AwsCall call);
+
+  /** As {@link AwsAccess#changeRole}. */
+  default Optional<String> changeRole(Attempt attempt) {
+    return Optional.empty();
+  }
 }

@@ -22,6 +22,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.type.DurationText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.http.conn.ConnectTimeoutException;
@@ -84,6 +85,11 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   @Override
   public AwsAnswer stop(Attempt attempt, AwsCall call) {
     return send(call, grant(attempt, call, RequestPurpose.STOP), () -> {});
+  }
+
+  @Override
+  public Optional<String> changeRole(Attempt attempt) {
+    return access.changeRole(attempt);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.message.ShortText;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -87,7 +88,11 @@ final class SdkClients implements AutoCloseable {
         (AwsResponse)
             ScopedValue.where(Transmission.CURRENT, transmission)
                 .call(() -> invoke(type, client, operation.sdkMethod(), request.build()));
-    String id = response.responseMetadata().requestId();
+    String id =
+        response
+            .sdkHttpResponse()
+            .firstMatchingHeader(List.of("x-amz-request-id", "x-amzn-RequestId"))
+            .orElseGet(response.responseMetadata()::requestId);
     return new AwsAnswer(
         values.read(response, operation.output()),
         id.equals("UNKNOWN") ? "" : ShortText.of(id, 128));

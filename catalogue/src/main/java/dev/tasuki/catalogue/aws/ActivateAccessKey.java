@@ -25,7 +25,12 @@ public final class ActivateAccessKey {
           .timing(AwsTimes.OF_SEVERAL_REQUESTS)
           .undoneBy("aws.iam.deactivate-access-key", "accessKeyId", "user")
           .dryRun(Fidelity.PERMISSION_ONLY)
-          .iam("iam:ListAccessKeys", "iam:UpdateAccessKey", "iam:SimulatePrincipalPolicy")
+          .iam(
+              "iam:GetUser",
+              "iam:ListAccessKeys",
+              "iam:GetAccessKeyLastUsed",
+              "iam:UpdateAccessKey",
+              "iam:SimulatePrincipalPolicy")
           .approvalRestsOn(STATUS)
           .manual(
               "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Active")

@@ -37,6 +37,12 @@ public final class ContainPrincipal {
               "iam:PutRolePolicy",
               "iam:GetUserPolicy",
               "iam:GetRolePolicy",
+              "iam:GetUser",
+              "iam:GetRole",
+              "iam:ListUserPolicies",
+              "iam:ListRolePolicies",
+              "iam:ListAttachedUserPolicies",
+              "iam:ListAttachedRolePolicies",
               "iam:SimulatePrincipalPolicy")
           .approvalRestsOn(POLICIES)
           .manual(

@@ -28,7 +28,12 @@ public final class DeactivateAccessKey {
           .inverse(
               Inverse.ByAction.of("aws.iam.activate-access-key", "accessKeyId", "user").askedFor())
           .dryRun(Fidelity.PERMISSION_ONLY)
-          .iam("iam:ListAccessKeys", "iam:UpdateAccessKey", "iam:SimulatePrincipalPolicy")
+          .iam(
+              "iam:GetUser",
+              "iam:ListAccessKeys",
+              "iam:GetAccessKeyLastUsed",
+              "iam:UpdateAccessKey",
+              "iam:SimulatePrincipalPolicy")
           .approvalRestsOn(STATUS)
           .manual(
               "aws iam update-access-key --access-key-id ${input.accessKeyId} --user-name ${input.user} --status Inactive")

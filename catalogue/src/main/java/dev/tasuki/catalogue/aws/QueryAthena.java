@@ -24,6 +24,14 @@ public final class QueryAthena {
               "athena:GetQueryResults",
               "athena:StopQueryExecution",
               "athena:GetPreparedStatement",
+              "athena:GetQueryExecution",
+              "athena:GetQueryRuntimeStatistics",
+              "glue:GetDatabase",
+              "glue:GetTable",
+              "glue:GetPartition",
+              "glue:GetPartitions",
+              "s3:GetBucketLocation",
+              "s3:ListBucket",
               "s3:GetObject")
           .manual(
               "aws athena start-query-execution --work-group ${input.workgroup} --query-string 'EXECUTE ${input.statement}'")

@@ -21,7 +21,16 @@ public final class ReleasePrincipal {
           .repeat(Repeat.SAFE)
           .timing(AwsTimes.OF_SEVERAL_REQUESTS)
           .dryRun(Fidelity.PERMISSION_ONLY)
-          .iam("iam:DeleteUserPolicy", "iam:DeleteRolePolicy")
+          .iam(
+              "iam:DeleteUserPolicy",
+              "iam:DeleteRolePolicy",
+              "iam:GetUser",
+              "iam:GetRole",
+              "iam:ListUserPolicies",
+              "iam:ListRolePolicies",
+              "iam:ListAttachedUserPolicies",
+              "iam:ListAttachedRolePolicies",
+              "iam:SimulatePrincipalPolicy")
           .approvalRestsOn(ContainPrincipal.POLICIES)
           .manual(
               "aws iam delete-role-policy --role-name ROLE --policy-name tasuki-contain-${input.incident}")

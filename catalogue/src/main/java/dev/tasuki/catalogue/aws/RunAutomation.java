@@ -43,6 +43,7 @@ public final class RunAutomation {
               "ssm:StartAutomationExecution",
               "ssm:GetAutomationExecution",
               "ssm:StopAutomationExecution",
+              "ssm:DescribeDocument",
               "iam:PassRole")
           .approvalRestsOn(VERSION)
           .manual("aws ssm start-automation-execution --document-name ${input.document}")

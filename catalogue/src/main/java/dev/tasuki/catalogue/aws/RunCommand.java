@@ -37,6 +37,7 @@ public final class RunCommand {
               "ssm:SendCommand",
               "ssm:GetCommandInvocation",
               "ssm:ListCommands",
+              "ssm:ListCommandInvocations",
               "ssm:CancelCommand",
               "ssm:DescribeInstanceInformation")
           .approvalRestsOn(INSTANCES)

@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
 
 /**
- * {@code aws.support.case}: there is no token; a line in the case names the key, by which a
+ * {@code aws.support.case}: there is no token; the subject of the case names the key, by which a
  * repeated attempt finds it among the open cases. Needs a Business plan or higher.
  */
 public final class SupportCase {
@@ -25,7 +25,11 @@ public final class SupportCase {
           .repeat(Repeat.PROBE)
           .timing(AwsTimes.OF_SEVERAL_REQUESTS)
           .needsNoUndo("A case stays; its closing is part of the work.")
-          .iam("support:CreateCase", "support:DescribeCases", "support:DescribeSeverityLevels")
+          .iam(
+              "support:CreateCase",
+              "support:DescribeCases",
+              "support:DescribeServices",
+              "support:DescribeSeverityLevels")
           .approvalRestsOn(OPEN)
           .manual(
               "aws support create-case --subject ${input.subject} --severity-code ${input.severity} --communication-body BODY")

@@ -1,0 +1,68 @@
+package dev.tasuki.aws.action.ec2;
+
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.aws.action.AwsHand;
+import dev.tasuki.aws.action.AwsStep;
+import dev.tasuki.aws.action.AwsSteps;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
+import dev.tasuki.catalogue.aws.procedure.ReleaseInstance;
+import dev.tasuki.catalogue.aws.procedure.ReleaseInstance.Input;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Takes back an isolation from whatever point it has reached. */
+public final class ReleaseInstanceHand extends AwsHand<Input, Output> {
+  public ReleaseInstanceHand(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return ReleaseInstance.CONTRACT;
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    List<InstanceInterface> all = InstanceInterface.of(input.instanceId(), step);
+    List<String> effects = new ArrayList<>();
+    List<AwsCall> moves = new ArrayList<>();
+    for (InstanceInterface one :
+        all.stream().filter(InstanceInterface::inIsolationGroup).toList()) {
+      if (one.saved().isEmpty()) {
+        throw new RunbookException(
+            RunbookError.TARGET_INVALID,
+            "no tag of interface %s names its groups from before; set its groups by hand, then retry"
+                .formatted(one.id()));
+      }
+      moves.add(step.plan(one.moveTo(one.saved())));
+      effects.add(
+          "interface %s gets the security groups %s back"
+              .formatted(one.id(), String.join(", ", one.saved())));
+    }
+    Map<String, List<String>> groups = InstanceInterface.usualGroups(all);
+    return Prepared.inSteps(
+        Map.of(IsolateInstance.GROUPS, groups),
+        () -> effects.isEmpty() ? List.of(AwsStep.already(input.instanceId())) : effects,
+        () -> {
+          moves.forEach(step::change);
+          step.await(
+              input.instanceId(),
+              IsolationGroup.PATIENCE,
+              () ->
+                  Optional.of(InstanceInterface.of(input.instanceId(), step))
+                      .filter(now -> now.stream().noneMatch(InstanceInterface::inIsolationGroup)));
+          all.stream()
+              .filter(one -> !one.saved().isEmpty())
+              .forEach(one -> step.change(one.forget()));
+          IsolationGroup.of(step, input.instanceId(), all).forEach(IsolationGroup::delete);
+          return step.outcome(new Output(step.sent(), groups));
+        });
+  }
+}

@@ -1,0 +1,54 @@
+package dev.tasuki.aws.action.eks;
+
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.aws.action.AwsHand;
+import dev.tasuki.aws.action.AwsStep;
+import dev.tasuki.aws.action.AwsSteps;
+import dev.tasuki.aws.call.AwsAnswer;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
+import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup;
+import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup.Input;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Has EKS replace the nodes of a managed group by those of another version. */
+public final class UpdateNodegroupHand extends AwsHand<Input, Output> {
+  public UpdateNodegroupHand(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return UpdateNodegroup.CONTRACT;
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    Map<String, Object> params =
+        new TreeMap<>(Map.of("clusterName", input.cluster(), "nodegroupName", input.nodegroup()));
+    AwsAnswer group =
+        step.one(AwsCall.of("eks", "DescribeNodegroup", params), "nodegroup", input.nodegroup());
+    String present = group.text(input.releaseVersion().isPresent() ? "releaseVersion" : "version");
+    String wanted = input.releaseVersion().orElse(input.version());
+    boolean reached = present.equals(wanted) && group.text("version").equals(input.version());
+    params.putAll(Map.of("version", input.version(), "force", input.force()));
+    input.releaseVersion().ifPresent(release -> params.put("releaseVersion", release));
+    long nodes = group.number("scalingConfig.desiredSize");
+    String warning =
+        input.force()
+            ? "its %d nodes are replaced, even against disruption budgets".formatted(nodes)
+            : "its %d nodes are drained and replaced".formatted(nodes);
+    return new EksUpdate(
+            step,
+            input.nodegroup(),
+            Map.of("name", input.cluster(), "nodegroupName", input.nodegroup()),
+            group,
+            present,
+            reached,
+            wanted)
+        .by(AwsCall.of("eks", "UpdateNodegroupVersion", params), List.of(warning), input.within());
+  }
+}

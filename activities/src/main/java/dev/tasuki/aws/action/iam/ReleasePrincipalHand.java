@@ -1,0 +1,47 @@
+package dev.tasuki.aws.action.iam;
+
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.aws.action.AwsHand;
+import dev.tasuki.aws.action.AwsStep;
+import dev.tasuki.aws.action.AwsSteps;
+import dev.tasuki.aws.call.AwsCall;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.aws.ReleasePrincipal;
+import dev.tasuki.catalogue.aws.ReleasePrincipal.Input;
+import dev.tasuki.catalogue.aws.ReleasePrincipal.Output;
+import java.util.List;
+
+/** Deletes the policy that contains a user or role for one incident. */
+public final class ReleasePrincipalHand extends AwsHand<Input, Output> {
+  public ReleasePrincipalHand(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return ReleasePrincipal.CONTRACT;
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    ContainedPrincipal principal =
+        new ContainedPrincipal(input.principal(), input.incident(), step);
+    if (!principal.contained()) {
+      return Prepared.nothing(
+          principal.facts(),
+          List.of(AwsStep.already(input.principal())),
+          new Output(step.sent()),
+          step.sent());
+    }
+    AwsCall delete = step.plan(principal.onPolicy("Delete"), input::principal);
+    return Prepared.change(
+        principal.facts(),
+        List.of(
+            "whoever has %s is no longer held back by policy %s"
+                .formatted(input.principal(), principal.policy())),
+        () -> {
+          step.tryChange(delete, "NoSuchEntity");
+          return new Output(true);
+        });
+  }
+}

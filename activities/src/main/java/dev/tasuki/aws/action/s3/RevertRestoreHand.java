@@ -1,0 +1,58 @@
+package dev.tasuki.aws.action.s3;
+
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.aws.action.AwsHand;
+import dev.tasuki.aws.action.AwsStep;
+import dev.tasuki.aws.action.AwsSteps;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
+import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Output;
+import dev.tasuki.catalogue.aws.procedure.RevertRestore;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.List;
+import java.util.Map;
+
+/** Covers each copy of a recovery by the version, or the deletion, that it covered. */
+public final class RevertRestoreHand extends AwsHand<Input, Output> {
+  public RevertRestoreHand(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return RevertRestore.CONTRACT;
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    RecoveryPlan plan = RecoveryPlan.of(input, step);
+    String effect =
+        "up to %d objects in bucket %s are overwritten or deleted again, as before their recovery"
+            .formatted(plan.objects().size(), input.bucket());
+    return plan.prepared(
+        step,
+        List.of(effect),
+        object ->
+            object
+                .covered(input.incident(), step)
+                .ifPresent(
+                    before -> {
+                      if (before.isEmpty()) {
+                        step.change(object.ifUnchanged(object.request("DeleteObject")));
+                      } else {
+                        new VersionCopy(step, object, before).make(Map.of());
+                      }
+                    }),
+        RevertRestoreHand::whole);
+  }
+
+  /** Nobody reads the answer of an undo, so what is left has to fail it. */
+  private static void whole(Output output) {
+    if (!output.ok()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "%d objects could not be taken back: %s".formatted(output.failed(), output.failures()));
+    }
+  }
+}
