@@ -39,7 +39,7 @@ verify:
     action: github.workflow
     with: { op: get, project: shop, id: "${steps.deploy.id}" }
     until: result.succeeded
-    every: 2s
+    every: 5s
     within: 5m
   - { id: after, action: alert.state }
   - { assert: steps.after.silenced, message: It is not silenced. }
