@@ -17,7 +17,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the catalogue, runs, hands and the starter say to people is known in Japanese. */
+/**
+ * What the catalogue, runs, hands, the worker and the starter say to people is known in Japanese.
+ */
 class JapaneseOfRunsTest {
   private static final String ADD = "add it to a pair of files (_en and _ja) of dev.tasuki.message";
   private static final Path SENTENCES = Path.of("../values/src/main/resources/dev/tasuki/message");
@@ -27,6 +29,7 @@ class JapaneseOfRunsTest {
           "../workflows/src/main/java",
           "../activities/src/main/java",
           "../starter/src/main/java",
+          "../worker/src/main/java",
           "../sandbox/src/main/java/dev/tasuki/sandbox/trial");
 
   @Test

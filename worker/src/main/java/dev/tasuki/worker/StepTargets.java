@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import java.util.Optional;
+import java.util.Set;
 
 /** The configured cluster or account that a step works on instead of the run's. */
 public final class StepTargets implements EngineActivity<TargetRequest, Target> {
@@ -45,13 +46,17 @@ public final class StepTargets implements EngineActivity<TargetRequest, Target> 
                     "no cluster or account \""
                         + request.name()
                         + "\" is configured on this worker; clusters: "
-                        + String.join(", ", configuration.clusters().keySet())
+                        + listed(configuration.clusters().keySet())
                         + "; accounts: "
-                        + String.join(", ", configuration.accounts().keySet())));
+                        + listed(configuration.accounts().keySet())));
   }
 
   /** The place of a name; empty where none is configured. */
   Optional<Target> find(String name) {
     return lookup.find(name);
+  }
+
+  private static String listed(Set<String> names) {
+    return names.isEmpty() ? "-" : String.join(", ", names);
   }
 }
