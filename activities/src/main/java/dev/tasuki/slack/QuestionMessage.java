@@ -10,12 +10,15 @@ import dev.tasuki.run.RunView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The message of an open question: what would be done to what, and the two buttons. */
 final class QuestionMessage {
@@ -76,7 +79,7 @@ final class QuestionMessage {
   private List<Block> steps(RunView view, RunView.Question question, int room) {
     IdentityHashMap<RunView.PlannedStep, Block> shown = new IdentityHashMap<>();
     int left = room;
-    for (RunView.PlannedStep step : worstFirst(question)) {
+    for (RunView.PlannedStep step : worstFirst(question.steps())) {
       Optional<Block> block = Lines.section(planned(step), messages);
       int length = block.map(one -> SlackMessage.length(List.of(one))).orElse(0);
       if (length > left || shown.size() == MOST_STEPS) {
@@ -103,10 +106,26 @@ final class QuestionMessage {
     return blocks;
   }
 
-  private static List<RunView.PlannedStep> worstFirst(RunView.Question question) {
-    return question.steps().stream()
+  private static List<RunView.PlannedStep> worstFirst(List<RunView.PlannedStep> steps) {
+    return steps.stream()
         .sorted(Comparator.comparing((RunView.PlannedStep step) -> risk(step.risk())).reversed())
         .toList();
+  }
+
+  /**
+   * The first effect of each action, before the details of any. Of two steps with the same risk the
+   * later one leads, since the earlier one prepares it, as a drain prepares a termination.
+   */
+  private static List<String> chiefEffects(RunView.Question question) {
+    Set<String> actions = new HashSet<>();
+    List<String> chief = new ArrayList<>();
+    List<String> details = new ArrayList<>();
+    for (RunView.PlannedStep step : worstFirst(question.steps().reversed())) {
+      for (String effect : step.effects()) {
+        (actions.add(step.action() + " " + step.risk()) ? chief : details).add(effect);
+      }
+    }
+    return Stream.concat(chief.stream(), details.stream()).limit(3).toList();
   }
 
   /** One that this build does not know may be anything. */
@@ -122,8 +141,7 @@ final class QuestionMessage {
   }
 
   private String effect(RunView view, RunView.Question question) {
-    List<String> effects =
-        worstFirst(question).stream().flatMap(step -> step.effects().stream()).limit(3).toList();
+    List<String> effects = chiefEffects(question);
     String first =
         effects.isEmpty()
             ? messages.text("question.effect-unknown")

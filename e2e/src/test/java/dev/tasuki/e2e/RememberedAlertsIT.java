@@ -16,6 +16,7 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,16 @@ final class RememberedAlertsIT {
     }
     assertThat(Await.until(SOON, () -> told(sandbox) > 0)).isTrue();
     assertThat(told(sandbox)).isEqualTo(1);
+
+    for (String label : List.of("cluster", "node", "node")) {
+      String whole =
+          SampleAlert.nodeNotReady(
+              sandbox.clusterName(), "n1", "firing", Instant.now(), new TreeMap<>());
+      String lacking = whole.replace("\"" + label + "\"", "\"other\"");
+      assertThat(sandbox.sendAlert(lacking).body()).contains("has no label");
+    }
+    assertThat(Await.until(SOON, () -> told(sandbox) >= 3)).isTrue();
+    assertThat(told(sandbox)).as("each missing label is told once").isEqualTo(3);
   }
 
   private static long told(Sandbox sandbox) {

@@ -351,4 +351,25 @@ final class AlertByAlertTest {
       assertThat(starter.openRuns()).isEqualTo(before);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"one-long, 1, 300000, x", "many-short, 600, 1, x", "wide, 40, 5000, 障🔥"})
+  void anAlertWithHugeAnnotationsStartsItsRun(String node, int count, int length, String sign) {
+    Map<String, Object> annotations = new TreeMap<>(Map.of("summary", sign.repeat(length)));
+    IntStream.range(0, count).forEach(i -> annotations.put("note" + i, sign.repeat(length)));
+
+    JsonNode answer = post(one(labels("cluster", "prod-a", "node", node), annotations));
+
+    assertThat(all(answer, "runs", "state")).as("%s", answer).containsExactly("started");
+  }
+
+  @Test
+  void aLabelThatTheTriggerReadsIsFoundBehindHundredsOfOthers() {
+    Map<String, Object> labels = labels("cluster", "prod-a", "node", "labelled");
+    IntStream.range(0, 300).forEach(i -> labels.put("label_feature_" + i, "true"));
+
+    JsonNode answer = post(one(labels, Map.of()));
+
+    assertThat(all(answer, "runs", "state")).as("%s", answer).containsExactly("started");
+  }
 }

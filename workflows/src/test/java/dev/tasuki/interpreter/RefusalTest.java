@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a hand or its target refuses was not done, and its inputs can be mended. */
 final class RefusalTest {
@@ -26,12 +28,18 @@ final class RefusalTest {
     return new TreeMap<>(Map.of(name, value));
   }
 
-  @Test
-  void whatWasRefusedIsNoChangeAndIsNotTakenBack() {
+  @ParameterizedTest
+  @CsvSource({
+    "TARGET_DENIED, the API server answered 403",
+    "TARGET_INVALID, the node is not cordoned",
+    "TARGET_INVALID, an admission webhook denied the request",
+    "TARGET_NOT_FOUND, there is no such node"
+  })
+  void whatWasRefusedIsNoChangeAndIsNotTakenBack(RunbookError error, String why) {
     World world =
         World.of(action("a", "cordon"), action("b", "cordon"))
             .says("cordon", "changed", true)
-            .refuses("cordon", RunbookError.TARGET_DENIED, "the API server answered 403")
+            .refuses("cordon", error, why)
             .go();
     assertThat(world.view().changes()).extracting(RunView.Change::path).containsExactly("a");
     world.abort("", true).hasRan("a", "b", "a/undo").ended(RunState.ABORTED);

@@ -82,4 +82,58 @@ class LongAndMarkedTextTest {
     steps.add(step(60, "irreversible", "deletes the volume", undo));
     asked(steps, "all/r60", "deletes the volume");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "&", "<\"", "🔥"})
+  void oneHugeStepUnderALongQuestionIsAskedToo(String sign) throws Exception {
+    TreeMap<String, Object> inputs = new TreeMap<>();
+    IntStream.range(0, 50).forEach(i -> inputs.put("input" + i, sign.repeat(500)));
+    List<String> effects = IntStream.range(0, 300).mapToObj(i -> sign.repeat(200) + i).toList();
+    RunView.PlannedStep step =
+        new RunView.PlannedStep(
+            "all/r0",
+            "kubernetes.apply",
+            "disruptive",
+            inputs,
+            new TreeMap<>(),
+            effects,
+            sign.repeat(5_000),
+            "full");
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(
+          Views.asking(now, Views.question(now, sign.repeat(1_000), List.of(step))),
+          new TreeMap<>());
+
+      assertThat(fixture.slack.calls()).allMatch(call -> call.error().isEmpty());
+      assertThat(Json.write(fixture.question().blocks()))
+          .hasSizeLessThan(10_500)
+          .contains("tasuki.approve", "all/r0");
+    }
+  }
+
+  private static RunView.PlannedStep doing(String action, String risk, String... effects) {
+    return new RunView.PlannedStep(
+        action, action, risk, new TreeMap<>(), new TreeMap<>(), List.of(effects), "none", "full");
+  }
+
+  @Test
+  void theDetailsOfADrainDoNotPushATerminationOutOfTheEffectLine() throws Exception {
+    List<RunView.PlannedStep> steps =
+        List.of(
+            doing("kubernetes.cordon", "reversible", "no new pods"),
+            doing(
+                "kubernetes.drain-node",
+                "disruptive",
+                "evicts 3 pods",
+                "evicts 2 of web",
+                "evicts 1 of db"),
+            doing("aws.asg.replace-instance", "disruptive", "terminates instance i-1"));
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(
+          Views.asking(now, Views.question(now, "Replace n1?", steps)), new TreeMap<>());
+
+      assertThat(Json.write(fixture.question().blocks()))
+          .contains("*Effect:* terminates instance i-1; evicts 3 pods; no new pods");
+    }
+  }
 }

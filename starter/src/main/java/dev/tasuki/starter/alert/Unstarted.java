@@ -1,6 +1,7 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.attempt.Notice;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import java.util.List;
@@ -31,7 +32,12 @@ record Unstarted(Alert alert, String runbook, String outcome, String target, Run
 
   /** People are told once of those that are mended alike. */
   List<String> kind(String integration) {
-    return List.of(integration, alert.name(), runbook, outcome, target);
+    // Which label is missing or which expression fails, but no value of this one alert.
+    String fault =
+        why.error() == RunbookError.EXPRESSION_INVALID
+            ? message().split(" has no value: ", 2)[0]
+            : target;
+    return List.of(integration, alert.name(), runbook, outcome, fault);
   }
 
   private String message() {

@@ -23,6 +23,8 @@ import java.util.TreeSet;
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class StepMemory {
+  private static final String PREPARING = "the question is being prepared";
+
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();
   public Optional<Instant> started = Optional.empty();
@@ -227,7 +229,7 @@ public final class StepMemory {
   }
 
   public void waitAtGate() {
-    move(new StepPhase.AtGate(), StepState.WAITING, "the question is being prepared");
+    move(new StepPhase.AtGate(), StepState.WAITING, PREPARING);
   }
 
   public void deny() {
@@ -323,7 +325,7 @@ public final class StepMemory {
   public void end(StepState outcome, String why, Instant now) {
     hold = Optional.empty();
     ended = Optional.of(now);
-    move(new StepPhase.Over(), outcome, why);
+    move(new StepPhase.Over(), outcome, why.equals(PREPARING) ? "" : why);
   }
 
   private void move(StepPhase to, StepState shown, String why) {
