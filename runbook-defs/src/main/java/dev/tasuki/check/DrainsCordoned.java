@@ -5,6 +5,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.Spot;
 import dev.tasuki.problem.RunbookError;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
 final class DrainsCordoned implements Rule {
   private static final String DRAIN = "kubernetes.drain-node";
   private static final String CORDON = "kubernetes.cordon";
+  private static final String UNCORDON = "kubernetes.uncordon";
   private static final String NODE = "node";
 
   @Override
@@ -25,7 +27,10 @@ final class DrainsCordoned implements Rule {
           && action.action().equals(DRAIN)
           && subject.body().stream()
               .filter(spot -> StepOrder.follows(node, spot))
-              .noneMatch(spot -> cordons(subject, spot.step(), action))
+              .noneMatch(
+                  spot ->
+                      cordons(subject, spot.step(), action)
+                          && !liftedBetween(subject, spot, node, action))
           // Who reads whether the node is cordoned has it done elsewhere.
           && !subject.answersRead().anywhere("unschedulable")) {
         subject.warning(
@@ -79,5 +84,18 @@ final class DrainsCordoned implements Rule {
 
   private static boolean isKnown(String node) {
     return !node.contains("${") || node.matches("\\$\\{\\s*params\\.\\w+\\s*}");
+  }
+
+  private static boolean liftedBetween(Subject subject, Spot cordon, Spot node, Step.Action drain) {
+    return subject.body().stream()
+        .anyMatch(
+            spot ->
+                spot.step() instanceof Step.Action action
+                    && action.action().equals(UNCORDON)
+                    && Objects.equals(action.with().get(NODE), drain.with().get(NODE))
+                    && !spot.mayNotRun()
+                    && !spot.unwinding()
+                    && StepOrder.follows(spot, cordon)
+                    && StepOrder.follows(node, spot));
   }
 }

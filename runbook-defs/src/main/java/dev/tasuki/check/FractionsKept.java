@@ -24,6 +24,12 @@ final class FractionsKept implements ExpressionRule {
     }
     List<ExpressionTree> arguments = call.arguments();
     if (COMPARISONS.contains(call.function())) {
+      boolean twoShares =
+          call.function().matches("_[<>]=?_")
+              && division(expression, types, arguments.get(1), 0).isPresent();
+      if (twoShares) {
+        lost(expression, types, arguments.getFirst(), "compared");
+      }
       for (int i = 0; i < 2; i++) {
         if (types.of(arguments.get(1 - i)) instanceof ValueType.Real) {
           lost(expression, types, arguments.get(i), "compared");

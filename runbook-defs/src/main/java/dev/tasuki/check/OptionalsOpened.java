@@ -43,7 +43,7 @@ final class OptionalsOpened implements ExpressionRule {
       expression.warning(
           RunbookError.EXPRESSION_INVALID,
           list,
-          "an item of this list may be absent, and cannot be joined like this",
+          "an item of this list may be absent, and then it cannot be joined",
           "open it where the list is written: .orValue(…)");
     }
   }
@@ -58,7 +58,7 @@ final class OptionalsOpened implements ExpressionRule {
     expression.warning(
         RunbookError.EXPRESSION_INVALID,
         tree,
-        "%s may be absent: it was put into a map as an optional, and cannot be used like this"
+        "%s may be absent: it was put into a map as an optional, and nothing says what counts then"
             .formatted(name.isEmpty() ? "a value" : "\"" + name + "\""),
         "open it where the map is written, or here: %s.orValue(…)"
             .formatted(name.isEmpty() ? "…" : name));

@@ -29,6 +29,7 @@ final class TextComparedAsText implements ExpressionRule {
           Map.entry("@in", "in"));
 
   private static final Set<String> ORDER = Set.of("_<_", "_<=_", "_>_", "_>=_");
+  private static final Pattern LABEL = Pattern.compile("alert\\.\\??(labels|annotations)\\b.*");
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
   @Override
@@ -38,7 +39,10 @@ final class TextComparedAsText implements ExpressionRule {
         && SIGNS.containsKey(call.function())) {
       ExpressionTree left = call.arguments().getFirst();
       ExpressionTree right = call.arguments().get(1);
-      if (ORDER.contains(call.function()) && (isNumber(left) || isNumber(right))) {
+      if (ORDER.contains(call.function())
+          && (isNumber(left)
+              || isNumber(right)
+              || (isLabel(left, types) && isLabel(right, types)))) {
         expression.warning(
             RunbookError.EXPRESSION_INVALID,
             call,
@@ -52,6 +56,10 @@ final class TextComparedAsText implements ExpressionRule {
         check(expression, call, right, left, types.of(left));
       }
     }
+  }
+
+  private static boolean isLabel(ExpressionTree tree, CloserTypes.Seen types) {
+    return types.of(tree) instanceof ValueType.Text && LABEL.matcher(path(tree)).matches();
   }
 
   /** Text with nothing but a number in it. */
@@ -87,7 +95,7 @@ final class TextComparedAsText implements ExpressionRule {
   }
 
   private static String why(String path) {
-    return path.matches("alert\\.\\??(labels|annotations)\\b.*")
+    return LABEL.matcher(path).matches()
         ? ", as labels and annotations of alerts always are"
         : ", as everything in an alert is";
   }
@@ -106,7 +114,7 @@ final class TextComparedAsText implements ExpressionRule {
           case "_+_", "_-_", "_*_", "_/_", "_%_" -> "has no value";
           default -> "never holds";
         };
-    return expression.scope().reader().isEmpty()
+    return expression.scope().reader().isEmpty() && !call.function().equals("_!=_")
         ? never + ", so that the trigger starts nothing"
         : never;
   }

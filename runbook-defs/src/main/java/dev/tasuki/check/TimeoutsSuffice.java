@@ -1,6 +1,7 @@
 package dev.tasuki.check;
 
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.outline.Spot;
@@ -23,28 +24,32 @@ final class TimeoutsSuffice implements Rule {
     }
     for (Spot node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
-        within(subject, action)
+        within(subject, node, action)
             .ifPresent(
                 within -> {
-                  action.timeout().ifPresent(own -> own(subject, action, own, within));
+                  action.timeout().ifPresent(own -> own(subject, node, action, own, within));
                   around(subject, node, within);
                 });
       }
     }
   }
 
-  private static Optional<Duration> within(Subject subject, Step.Action action) {
+  private static Optional<Duration> within(Subject subject, Spot node, Step.Action action) {
     Optional<Object> given = Optional.ofNullable(action.with().get(WITHIN));
     Optional<String> preset =
         subject
             .facts(action)
             .flatMap(facts -> facts.schema().input(WITHIN))
             .flatMap(ContractSchema.Input::preset);
-    return given.map(String::valueOf).or(() -> preset).flatMap(DurationText::parse);
+    return given
+        .map(String::valueOf)
+        .or(() -> preset)
+        .flatMap(text -> duration(subject, node, text));
   }
 
-  private static void own(Subject subject, Step.Action action, Template timeout, Duration within) {
-    DurationText.parse(timeout.text())
+  private static void own(
+      Subject subject, Spot node, Step.Action action, Template timeout, Duration within) {
+    duration(subject, node, timeout.text())
         .filter(time -> time.compareTo(within) < 0)
         .ifPresent(
             time ->
@@ -67,7 +72,7 @@ final class TimeoutsSuffice implements Rule {
           && !node.unwinding()
           && group
               .timeout()
-              .flatMap(timeout -> DurationText.parse(timeout.text()))
+              .flatMap(timeout -> duration(subject, spot, timeout.text()))
               .filter(time -> time.compareTo(within) < 0)
               .isPresent()) {
         subject.warning(
@@ -82,5 +87,16 @@ final class TimeoutsSuffice implements Rule {
         return;
       }
     }
+  }
+
+  /** As it is written, or the default of the parameter that gives it. */
+  private static Optional<Duration> duration(Subject subject, Spot node, String text) {
+    return subject.parameters(subject.scopes().of(node).frame()).stream()
+        .filter(parameter -> text.replace(" ", "").equals("${params." + parameter.name() + "}"))
+        .findFirst()
+        .flatMap(Parameter::defaultValue)
+        .map(String::valueOf)
+        .flatMap(DurationText::parse)
+        .or(() -> DurationText.parse(text));
   }
 }

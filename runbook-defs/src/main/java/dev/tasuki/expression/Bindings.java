@@ -11,10 +11,17 @@ import java.util.TreeMap;
  * <p>Values are {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code Duration},
  * {@code Instant}, {@code Optional} (of a CEL optional), {@code List} and sorted {@code Map} of
  * these.
+ *
+ * @param opensOptionals whether an optional counts as its value where that is needed; false only in
+ *     runs that began under older rules
  */
-public record Bindings(SortedMap<String, Object> variables) {
+public record Bindings(SortedMap<String, Object> variables, boolean opensOptionals) {
   public Bindings {
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
+  }
+
+  public Bindings(SortedMap<String, Object> variables) {
+    this(variables, true);
   }
 
   public static Bindings of(Map<String, Object> variables) {
@@ -25,6 +32,6 @@ public record Bindings(SortedMap<String, Object> variables) {
   public Bindings with(String name, Object value) {
     SortedMap<String, Object> more = new TreeMap<>(variables);
     more.put(name, value);
-    return new Bindings(more);
+    return new Bindings(more, opensOptionals);
   }
 }

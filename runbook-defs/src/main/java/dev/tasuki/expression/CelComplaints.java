@@ -49,7 +49,7 @@ final class CelComplaints {
     }
     Matcher values = NO_OVERLOAD_AT_RUN_TIME.matcher(message);
     if (values.matches()) {
-      return "%s does not take values of these kinds; if one may be absent, open it: .orValue(…)"
+      return "%s does not take values of these kinds; make text a number with double(…), or if one may be absent, open it: .orValue(…)"
           .formatted(operator(values.group(1)));
     }
     if (message.startsWith("mismatched input '<EOF>'")) {

@@ -82,6 +82,7 @@ final class CelEnvironment {
         CelRuntimeFactory.plannerRuntimeBuilder()
             .setOptions(OPTIONS)
             .addFunctionBindings(HouseFunctions.bindings())
+            .addFunctionBindings(OptionalOperands.bindings())
             .addLibraries(CelExtensions.optional(), CelExtensions.strings())
             .build();
   }

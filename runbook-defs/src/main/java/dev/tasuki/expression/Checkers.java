@@ -53,7 +53,7 @@ final class Checkers {
   private final Optional<CelTypeProvider> records;
   private final ConcurrentMap<Key, CelChecker> known = new ConcurrentHashMap<>();
 
-  /** Checkers of expressions that meet no records. */
+  /** Checkers of expressions that are about to be evaluated; they meet no records. */
   Checkers() {
     this.records = Optional.empty();
   }
@@ -116,7 +116,9 @@ final class Checkers {
             .setOptions(CelEnvironment.OPTIONS)
             .setStandardEnvironmentEnabled(false)
             .setStandardDeclarations(standard(key));
-    records.ifPresent(builder::setTypeProvider);
+    records.ifPresentOrElse(
+        builder::setTypeProvider,
+        () -> builder.addFunctionDeclarations(OptionalOperands.declarations()));
     ADDED_TYPES.stream()
         .filter(type -> key.types().contains(type.name()))
         .forEach(builder::addVarDeclarations);

@@ -41,6 +41,7 @@ public final class Expressions {
           "alert", "failure", "input", "now", "params", "result", "run", "state", "steps", "target",
           "vars");
 
+  private static final String ABSENT = "a value in it is absent; say what counts then: .orValue(…)";
   private static final int MOST_PROGRAMS = 5_000;
   private static final CelRuntime RUNTIME = CelEnvironment.runtime();
   private static final Checkers CHECKERS = new Checkers();
@@ -48,15 +49,25 @@ public final class Expressions {
 
   private Expressions() {}
 
-  private record Key(String text, SortedSet<String> names) {}
+  private record Key(String text, SortedSet<String> names, boolean opensOptionals) {}
 
   /** The value, of the kinds that {@link Bindings} names. */
   public static Object evaluate(Expression expression, Bindings bindings) {
     return evaluate(expression.text(), bindings);
   }
 
+  /** The value where an optional is of no use: one that has a value is opened. */
+  public static Object needed(Expression expression, Bindings bindings) {
+    Object value = evaluate(expression, bindings);
+    try {
+      return bindings.opensOptionals() ? OptionalOperands.value(value) : value;
+    } catch (OptionalOperands.AbsentOperand e) {
+      throw invalid(expression.text(), ABSENT, e);
+    }
+  }
+
   public static boolean test(Expression condition, Bindings bindings) {
-    Object value = evaluate(condition, bindings);
+    Object value = needed(condition, bindings);
     if (value instanceof Boolean holds) {
       return holds;
     }
@@ -88,6 +99,35 @@ public final class Expressions {
    */
   public static String text(Template template, Bindings bindings, UnaryOperator<String> writer) {
     return text(parse(template.text()).parts(), bindings, writer);
+  }
+
+  /** Text that only reports: a {@code ${…}} that needs an absent value is written {@code (?)}. */
+  public static String report(Template template, Bindings bindings) {
+    StringBuilder report = new StringBuilder();
+    for (TemplateText.Part part : parse(template.text()).parts()) {
+      try {
+        report.append(text(List.of(part), bindings, UnaryOperator.identity()));
+      } catch (RunbookException e) {
+        if (!absent(e)) {
+          throw e;
+        }
+        report.append("(?)");
+      }
+    }
+    return report.toString();
+  }
+
+  private static boolean absent(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof OptionalOperands.AbsentOperand || absent(failure.getCause()));
+  }
+
+  /** The value of a template where an optional is of no use. */
+  public static Object renderNeeded(Template template, Bindings bindings) {
+    return parse(template.text())
+        .single()
+        .map(code -> needed(new Expression(code.text()), bindings))
+        .orElseGet(() -> text(template, bindings));
   }
 
   /**
@@ -139,7 +179,7 @@ public final class Expressions {
       switch (part) {
         case TemplateText.Literal literal -> text.append(literal.text());
         case TemplateText.Code code -> {
-          Object value = evaluate(code.text(), bindings);
+          Object value = needed(new Expression(code.text()), bindings);
           text.append(
               Values.text(value)
                   .map(writer)
@@ -163,14 +203,14 @@ public final class Expressions {
       return Values.fromCel(program.eval(bindings.variables()))
           .orElseThrow(() -> invalid(text, "it gives no value that Tasuki knows", null));
     } catch (CelEvaluationException e) {
-      throw invalid(text, CelComplaints.atRunTime(e), e);
+      throw invalid(text, absent(e) ? ABSENT : CelComplaints.atRunTime(e), e);
     }
   }
 
   private static CelRuntime.Program program(String text, Bindings bindings) {
     SortedSet<String> names = new TreeSet<>(bindings.variables().keySet());
     names.addAll(ROOTS);
-    Key key = new Key(text, Collections.unmodifiableSortedSet(names));
+    Key key = new Key(text, Collections.unmodifiableSortedSet(names), bindings.opensOptionals());
     CelRuntime.Program known = PROGRAMS.get(key);
     if (known != null) {
       return known;
@@ -179,8 +219,12 @@ public final class Expressions {
     Map<String, CelType> types = new TreeMap<>();
     names.forEach(name -> types.put(name, SimpleType.DYN));
     try {
+      CelAbstractSyntaxTree written = parsed.result().getAst();
       CelAbstractSyntaxTree tree =
-          CHECKERS.of(parsed, types).check(parsed.result().getAst()).getAst();
+          CHECKERS
+              .of(parsed, types)
+              .check(bindings.opensOptionals() ? OptionalOperands.opened(written) : written)
+              .getAst();
       CelRuntime.Program program = RUNTIME.createProgram(tree);
       if (PROGRAMS.size() >= MOST_PROGRAMS) {
         PROGRAMS.clear();

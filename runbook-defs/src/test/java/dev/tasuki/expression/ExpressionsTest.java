@@ -135,8 +135,9 @@ final class ExpressionsTest {
         "steps.fleet.items.all(n, n.zone.startsWith('a'))",
         "size(steps.fleet.items[1].zone) > 0"
       })
-  void whereAnOptionalWasNotOpenedTheMessageSaysHow(String text) {
-    assertThatThrownBy(() -> evaluate(text))
+  void whereAnOlderRunMeetsAnUnopenedOptionalTheMessageSaysHowToOpenIt(String text) {
+    Bindings older = new Bindings(BINDINGS.variables(), false);
+    assertThatThrownBy(() -> Expressions.evaluate(new Expression(text), older))
         .hasMessageEndingWith("if one may be absent, open it: .orValue(…)");
   }
 

@@ -5,7 +5,7 @@ owner: "@sre"
 target: cluster
 lock: nodes
 parameters:
-  patience: { type: duration, default: 15m }
+  patience: { type: duration }
 steps:
   - { id: cordon, action: kubernetes.cordon, with: { node: n1 } }
   - id: work

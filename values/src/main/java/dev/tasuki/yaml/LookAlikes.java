@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * type, and what text programs make of quotes and spaces.
  */
 public final class LookAlikes {
-  private static final String SPACES = "[\\u00A0\\u2000-\\u200B\\u202F\\u205F\\u3000\\uFEFF]";
+  private static final String SPACES = "[\\u00A0\\u2000-\\u200B\\u202F\\u205F\\u3000\\p{Cf}]";
   private static final String BEGIN = "^ *(?:- +)*";
   private static final String KEY = "[A-Za-z0-9_.-]+";
 
@@ -35,7 +35,7 @@ public final class LookAlikes {
 
   /** In names, numbers and words that a machine reads. */
   private static final List<Pattern> WORDS =
-      List.of(Pattern.compile("(" + SPACES + ") *$"), Pattern.compile("([０-９Ａ-Ｚａ-ｚ＠－．／])"));
+      List.of(Pattern.compile("(" + SPACES + ") *$"), Pattern.compile("([０-９Ａ-Ｚａ-ｚ＠－．／\\p{Cf}])"));
 
   private static final Pattern SIGNS = Pattern.compile("([！-～“”‘’「」『』、。–—−￥‐‑‒]|" + SPACES + ")");
 
@@ -83,6 +83,9 @@ public final class LookAlikes {
 
     /** What to write. */
     public String mend() {
+      if (Character.getType(character) == Character.FORMAT) {
+        return "delete it";
+      }
       boolean fullWidth = character >= 0xFF01 && character <= 0xFF5E;
       String right =
           fullWidth ? Character.toString(character - 0xFEE0) : OTHERS.getOrDefault(character, " ");

@@ -58,7 +58,8 @@ public final class Interpreter {
    * however few its events.
    *
    * <p>4: people are asked about a lost attempt whose repeat is refused, also in an undo and
-   * whatever {@code on-failure} says.
+   * whatever {@code on-failure} says. An optional counts as its value where that is needed, and an
+   * absent one in a message does not fail the step.
    */
   public static final int SEMANTICS = 4;
 

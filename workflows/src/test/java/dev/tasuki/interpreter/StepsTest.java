@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
+import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.views.Glance;
 import dev.tasuki.interpreter.views.RunMarkdown;
@@ -326,5 +327,14 @@ final class StepsTest {
     assertThat(RunMarkdown.of(good.view())).contains("enough", "drain").doesNotContain("assert-1");
     World held = World.of(check("assert-1", "2 < 1", OnFailure.HOLD)).go();
     assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("assert-1");
+  }
+
+  @Test
+  void anOptionalInAMapHoldsOnlyARunThatAnOlderBuildBegan() {
+    String hidden = "{'name': 'n1', 'pods': optional.of(2)}.pods > 1";
+    Step[] steps = {action("a", "cordon"), check("enough", hidden, OnFailure.HOLD)};
+
+    World.of(steps).go().hasRan("a").ended(RunState.DONE);
+    assertThat(World.of(steps).goBy(3).view().state()).isEqualTo(RunState.HELD);
   }
 }

@@ -35,7 +35,7 @@ final class GivenUp {
     String why =
         until
             .giveUpMessage()
-            .map(message -> "gave up: " + Run.cut(Expressions.text(message, bindings), 500))
+            .map(message -> "gave up: " + Run.cut(Expressions.report(message, bindings), 500))
             .orElseGet(() -> "gave up, since " + until.giveUp().orElseThrow().text());
     Optional<Node> anew = change(run, reader);
     if (anew.isPresent()) {

@@ -14,7 +14,7 @@ public final class LoopItems {
   private LoopItems() {}
 
   public static List<Object> evaluate(Run run, Node node, Step.Loop loop) {
-    Object list = Expressions.evaluate(loop.in(), run.scope.of(node));
+    Object list = Expressions.needed(loop.in(), run.scope.of(node));
     if (list instanceof List<?> items) {
       return items.stream().map(Kept::write).toList();
     }

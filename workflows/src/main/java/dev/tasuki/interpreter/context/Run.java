@@ -220,7 +220,7 @@ public final class Run extends Outbox {
   }
 
   public Duration duration(Node node, Template template) {
-    return Values.duration(Expressions.render(template, scope.of(node)));
+    return Values.duration(Expressions.renderNeeded(template, scope.of(node)));
   }
 
   public String text(Node node, Template template) {

@@ -77,7 +77,7 @@ public final class StepBindings {
         .origin
         .filter(_ -> reader.role == Node.Role.UNDO)
         .ifPresent(origin -> variables.put("input", run.step(origin).input));
-    return new Bindings(variables);
+    return new Bindings(variables, run.memory.semantics >= 4);
   }
 
   private record Item(String name, Object value) {}

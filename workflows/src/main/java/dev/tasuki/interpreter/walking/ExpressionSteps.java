@@ -39,7 +39,7 @@ final class ExpressionSteps {
         run.over(node, StepState.DONE, "");
         return;
       }
-      String message = run.text(node, assertion.message());
+      String message = Expressions.report(assertion.message(), run.scope.of(node));
       if (run.dryRun.begun()) {
         run.dryRun.passBy(node, "does not hold as things are now: " + message);
         return;
@@ -62,7 +62,7 @@ final class ExpressionSteps {
 
   void finish(Node node, Step.Finish finish) {
     try {
-      String message = run.text(node, finish.message());
+      String message = Expressions.report(finish.message(), run.scope.of(node));
       if (finish.next().isPresent()) {
         run.propose(node, run.text(node, finish.next().get()), finish.with());
       }

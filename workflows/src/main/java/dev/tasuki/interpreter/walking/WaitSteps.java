@@ -31,7 +31,7 @@ final class WaitSteps {
     try {
       Instant until = step.deadline.orElse(run.now);
       if (step.deadline.isEmpty()) {
-        until = until(Expressions.render(wait.time(), run.scope.of(node)));
+        until = until(Expressions.renderNeeded(wait.time(), run.scope.of(node)));
         step.deadline = Optional.of(until);
       }
       Duration left = Duration.between(run.now, until);

@@ -1,0 +1,11 @@
+runbook: apostrophe
+title: A sample
+category: node
+owner: "@sre"
+target: cluster
+steps:
+  - id: fleet
+    action: kubernetes.list
+    with: { kind: Node }
+  - assert: size(steps.fleet.items) > 0
+    message: 'The cluster's nodes are gone.'

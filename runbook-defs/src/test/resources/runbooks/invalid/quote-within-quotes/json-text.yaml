@@ -1,0 +1,11 @@
+runbook: json-text
+title: A sample
+category: node
+owner: "@sre"
+target: cluster
+steps:
+  - id: fleet
+    action: kubernetes.list
+    with: { kind: Node }
+  - assert: size(steps.fleet.items) > 0
+    message: "{"nodes": 0}"

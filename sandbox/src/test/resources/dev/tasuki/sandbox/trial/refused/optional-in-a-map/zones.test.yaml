@@ -1,4 +1,0 @@
-test: zones
-given: { target: { name: prod-a }, answers: { one: { zone: a } } }
-cases:
-  - { name: an optional that nobody opened, expect: { outcome: done } }
