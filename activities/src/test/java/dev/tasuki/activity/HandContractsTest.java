@@ -5,18 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.type.ValueType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class HandContractsTest {
   static Collection<ActionContract<?, ?>> contracts() {
     return StandardCatalogue.get().all();
+  }
+
+  @Test
+  void anOperationWithoutParametersOrWaitersNeedsOnlyItsName() {
+    CallAws.Input input =
+        Inputs.decode(
+            CallAws.CONTRACT,
+            new TreeMap<>(Map.of("service", "sts", "operation", "GetCallerIdentity")));
+
+    assertThat(input.params()).isEmpty();
+    assertThat(input.waiter()).isEmpty();
   }
 
   @ParameterizedTest

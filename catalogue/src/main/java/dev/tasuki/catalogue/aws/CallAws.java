@@ -47,7 +47,9 @@ public final class CallAws {
           @Constant
           @Bounds(pattern = "[a-z][a-z0-9-]{1,62}")
           String service,
-      @Describe(value = "The operation, as the service's API calls it.", example = "ListUpdates")
+      @Describe(
+              value = "The operation, as the service's API calls it.",
+              example = "DescribeCluster")
           @Constant
           @Bounds(pattern = "[A-Z][A-Za-z0-9]{1,126}")
           String operation,
