@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.alert.QueryPrometheus;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.NamedSystem;
 import dev.tasuki.configuration.SystemKind;
+import dev.tasuki.hands.SystemCheckup;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.Ports;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -138,6 +142,15 @@ final class PrometheusHandIT {
         new PlayedRequest(on.played.requests().getLast(), new EffectLog()).query("query", "");
     useTheRealOne();
     assertThat(parsed(sent)).isEqualTo(parsed(marked.replace("§", "pod='p7',")));
+  }
+
+  @Test
+  void theDoctorKnowsIt() {
+    useTheRealOne();
+    NamedSystem system = on.apis().systems().configured().of(SystemKind.PROMETHEUS).getFirst();
+    assertThat(new SystemCheckup(system, on.apis(), Locale.ENGLISH).look())
+        .extracting(Diagnosis::condition)
+        .containsExactly(Diagnosis.Condition.GOOD);
   }
 
   private String parsed(String query) {
