@@ -5,6 +5,8 @@ import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.configuration.NamedSystem;
 import dev.tasuki.github.GithubRepository;
+import dev.tasuki.knowledge.DescribeServiceHand;
+import dev.tasuki.mail.SmtpRelay;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.outbound.SystemAnswer;
@@ -70,7 +72,25 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
               name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));
       case GITLAB ->
           eachProject(name -> client.request("GET", "/api/v4/projects/{}", name).read().id("/id"));
-      case CODEPIPELINE, SMTP, SES, CONNECT, TWILIO, BACKSTAGE, SERVICE_FILES -> List.of();
+      case SMTP -> {
+        new SmtpRelay(client, apis.systems().guard()).check();
+        yield List.of(system.name());
+      }
+      case TWILIO ->
+          List.of(
+              system.has("flow")
+                  ? client.request("GET", "/v2/Flows/{}", system.required("flow")).read().id("/sid")
+                  : client
+                      .request(
+                          "GET",
+                          "/2010-04-01/Accounts/{}/Calls.json",
+                          system.required("account-sid"))
+                      .query("PageSize", 1)
+                      .read()
+                      .list("/calls"));
+      case BACKSTAGE, SERVICE_FILES ->
+          List.of(DescribeServiceHand.describe(client, "tasuki-doctor"));
+      case CODEPIPELINE, SES, CONNECT -> List.of();
     };
   }
 

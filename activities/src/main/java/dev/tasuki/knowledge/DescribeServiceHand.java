@@ -29,13 +29,16 @@ public record DescribeServiceHand(Systems systems) implements ReadingHand<Input,
 
   @Override
   public Output read(Input input, Attempt attempt) {
-    SystemClient client =
-        systems.choose(input.system(), attempt, SystemKind.SERVICE_FILES, SystemKind.BACKSTAGE);
-    List<EntityName> meanings = EntityName.parse(input.name(), EntityName.DEFAULT).meanings();
+    return describe(
+        systems.choose(input.system(), attempt, SystemKind.SERVICE_FILES, SystemKind.BACKSTAGE),
+        input.name());
+  }
+
+  public static Output describe(SystemClient client, String name) {
+    List<EntityName> meanings = EntityName.parse(name, EntityName.DEFAULT).meanings();
     Stream<ServiceEntity> found;
     if (client.system().kind() == SystemKind.BACKSTAGE) {
-      found =
-          REFERENCE.matcher(input.name()).matches() ? backstage(client, meanings) : Stream.empty();
+      found = REFERENCE.matcher(name).matches() ? backstage(client, meanings) : Stream.empty();
     } else {
       found =
           meanings.stream().map(new ServiceFiles(client.system())::find).flatMap(Optional::stream);

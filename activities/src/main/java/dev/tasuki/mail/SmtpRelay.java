@@ -34,7 +34,7 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /** Hands one mail to an SMTP server, once: for all of its recipients, or for none. */
-final class SmtpRelay {
+public final class SmtpRelay {
   private final NamedSystem system;
   private final AddressGuard guard;
   private final Duration limit;
@@ -48,7 +48,7 @@ final class SmtpRelay {
     ACCEPTED
   }
 
-  SmtpRelay(SystemClient client, AddressGuard guard) {
+  public SmtpRelay(SystemClient client, AddressGuard guard) {
     this.system = client.system();
     this.guard = guard;
     this.limit = client.limit();
@@ -60,16 +60,9 @@ final class SmtpRelay {
   /** Gives the Message-ID. */
   String send(PlainMail mail, Attempt attempt) {
     MimeMessage message = mail.mime();
-    String host = system.required("host");
     Stage stage = Stage.CONNECTING;
-    try (Socket plain =
-            new BoundedSockets(guard, host, Integer.parseInt(system.required("port")), limit)
-                .open();
-        SMTPTransport transport = new SMTPTransport(session(mail), null)) {
-      transport.connect(
-          system.required("tls").equals("implicit")
-              ? Authorities.secure(plain, host, trust)
-              : plain);
+    try (Socket plain = open();
+        SMTPTransport transport = logIn(plain)) {
       attempt.fence();
       stage = Stage.SENDING;
       transport.sendMessage(message, message.getAllRecipients());
@@ -86,11 +79,35 @@ final class SmtpRelay {
     return mail.messageId();
   }
 
-  private Session session(PlainMail mail) {
+  /** Connects and logs in, and sends no mail. */
+  public void check() {
+    try (Socket plain = open()) {
+      logIn(plain).close();
+    } catch (IOException | MessagingException e) {
+      throw new SystemFailure(notConnected(e));
+    }
+  }
+
+  private Socket open() throws IOException {
+    return new BoundedSockets(
+            guard, system.required("host"), Integer.parseInt(system.required("port")), limit)
+        .open();
+  }
+
+  private SMTPTransport logIn(Socket plain) throws IOException, MessagingException {
+    SMTPTransport transport = new SMTPTransport(session(), null);
+    transport.connect(
+        system.required("tls").equals("implicit")
+            ? Authorities.secure(plain, system.required("host"), trust)
+            : plain);
+    return transport;
+  }
+
+  private Session session() {
     Properties settings = new Properties();
     settings.putAll(
         Map.of(
-            "mail.smtp.localhost", PlainMail.domainOf(mail.from()),
+            "mail.smtp.localhost", PlainMail.domainOf(system.required("from")),
             "mail.smtp.auth", Boolean.toString(!user.isEmpty()),
             "mail.smtp.quitwait", "false",
             "mail.smtp.starttls.required",

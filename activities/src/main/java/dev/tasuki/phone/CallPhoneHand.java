@@ -68,7 +68,9 @@ public record CallPhoneHand(Systems systems, AwsCalls aws, Addressees people)
         Map.of(CallPhone.NUMBER, number),
         List.of(line),
         () -> {
-          String id = service.place(number, message, language, attempt);
+          // A run that an earlier release began repeats this step without a probe.
+          String id =
+              placed(attempt).orElseGet(() -> service.place(number, message, language, attempt));
           attempt.progress(Map.of("line", line, "call", id, "token", attempt.call().token()));
           return SystemFailure.afterChange(() -> awaitEnd(service, id, attempt));
         });
@@ -76,15 +78,21 @@ public record CallPhoneHand(Systems systems, AwsCalls aws, Addressees people)
 
   @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
-    Map<String, Object> noted = lost.lastProgress();
-    if (noted.get("call") instanceof String id
-        && noted.get("token") instanceof String token
-        && lost.call().made(token)) {
+    Optional<String> placed = placed(lost);
+    if (placed.isPresent()) {
+      String id = placed.get();
       Output end = service(input, lost).end(id, lost).orElseThrow(() -> goesOn(id));
       return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(end), true));
     }
     return new ProbeAnswer.CannotTell(
         "the id of the call was lost; ask %s whether the phone rang".formatted(input.person()));
+  }
+
+  private static Optional<String> placed(Attempt attempt) {
+    Map<String, Object> noted = attempt.lastProgress();
+    return Optional.ofNullable(noted.get("call"))
+        .map(String::valueOf)
+        .filter(_ -> attempt.call().made(String.valueOf(noted.get("token"))));
   }
 
   private static String fullWidth(char sign) {

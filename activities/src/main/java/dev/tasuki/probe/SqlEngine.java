@@ -118,9 +118,8 @@ enum SqlEngine {
           case ENCRYPT -> "trust";
           case NONE -> "disable";
         });
-    allowed
-        .certificateAuthority()
-        .ifPresent(file -> settings.setProperty("serverSslCert", file.toString()));
+    // Without them the driver would begin to log in before it refuses an unknown certificate.
+    settings.setProperty("serverSslCert", Authorities.pem(allowed.certificateAuthority()));
     return settings;
   }
 

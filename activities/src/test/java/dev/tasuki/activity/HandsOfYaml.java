@@ -7,13 +7,16 @@ import com.google.common.base.Throwables;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.hands.InstallationHands;
+import dev.tasuki.hands.SystemCheckup;
 import dev.tasuki.json.Json;
+import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.outbound.AddressGuard;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
@@ -29,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,9 +40,12 @@ import java.util.TreeMap;
 /**
  * The hands of an installation with a given tasuki.yml, called with inputs as a runbook has them.
  */
-public record HandsOfYaml(HandList hands) {
+public record HandsOfYaml(HandList hands, Systems systems) {
   /** What {@code env:SECRET} is. */
   public static final String SECRET = "s3cr3t/of+the-tests";
+
+  public static final String ACCOUNT =
+      "accounts: { tools: { environment: production, id: '123456789012', regions: [eu-west-1] } }\n";
 
   public static final String LOOPBACK = "outbound: { allow-loopback: true }\n";
 
@@ -60,6 +67,7 @@ public record HandsOfYaml(HandList hands) {
               }
               throw new UnknownHostException(host);
             });
+    Systems systems = new Systems(configuration.systems(), secrets::find, guard, limit);
     return new HandsOfYaml(
         InstallationHands.of(
                 configuration,
@@ -67,7 +75,8 @@ public record HandsOfYaml(HandList hands) {
                 () -> List.copyOf(configuration.freezes().values()),
                 name -> new TargetLookup(configuration).find(name).orElseThrow(),
                 slack)
-            .on(new Systems(configuration.systems(), secrets::find, guard, limit), SdkCalls.NONE));
+            .on(systems, SdkCalls.NONE),
+        systems);
   }
 
   private static TasukiConfiguration configuration(String yaml) {
@@ -119,5 +128,13 @@ public record HandsOfYaml(HandList hands) {
                     contract.name(), contract.risk().changes(), attempt.fences() > 0));
     assertThat(failure.getType()).as(failure.getOriginalMessage()).isEqualTo(error.id());
     return failure.getOriginalMessage();
+  }
+
+  /** Whether {@code tasuki doctor} finds all systems good. */
+  public boolean healthy() {
+    MonitoringApis apis = new MonitoringApis(systems, MonitoringApis.NONE.signing());
+    return systems.configured().byName().values().stream()
+        .flatMap(system -> new SystemCheckup(system, apis, Locale.ENGLISH).look().stream())
+        .allMatch(found -> found.condition() == Diagnosis.Condition.GOOD);
   }
 }

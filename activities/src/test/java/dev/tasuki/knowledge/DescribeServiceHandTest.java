@@ -39,6 +39,7 @@ class DescribeServiceHandTest {
 
   private static void assertKnowsCheckout(HandsOfYaml hands) {
     assertThat(hands.act(DescribeService.CONTRACT, ASKED)).isEqualTo(EXPECTED);
+    assertThat(hands.healthy()).isTrue();
     assertThat(List.of("cart", "resource:checkout", "../checkout", "a:/"))
         .noneMatch(name -> hands.act(DescribeService.CONTRACT, Map.of("name", name)).found());
   }
@@ -65,6 +66,7 @@ class DescribeServiceHandTest {
     assertKnowsCheckout(hands);
     for (String broken : List.of("a: [", "kind: Component", CHECKOUT.formatted(""))) {
       Files.writeString(folder.resolve("b.yml"), broken);
+      assertThat(hands.healthy()).isFalse();
       assertThat(hands.fails(RunbookError.FILE_UNREADABLE, DescribeService.CONTRACT, ASKED))
           .contains("\"services\"", "b.yml");
     }

@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activity.HandsOfYaml;
+import dev.tasuki.aws.QueuedAws;
 import dev.tasuki.catalogue.people.SendMail;
+import dev.tasuki.hands.InstallationHands;
+import dev.tasuki.outbound.Systems;
 import dev.tasuki.probe.IssuedCertificate;
 import dev.tasuki.probe.RawServer;
 import dev.tasuki.problem.RunbookError;
@@ -148,6 +152,8 @@ class SendMailHandTest {
       HandsOfYaml.of(trusting.replace("env:SECRET", "env:OTHER"))
           .fails(RunbookError.TARGET_DENIED, SendMail.CONTRACT, to("ben"));
       HandsOfYaml.of(trusting).act(SendMail.CONTRACT, to("ben"));
+      assertThat(HandsOfYaml.of(trusting).healthy()).isTrue();
+      assertThat(HandsOfYaml.of(trusting.replace("env:SECRET", "env:OTHER")).healthy()).isFalse();
       assertThat(secure.taken).hasSize(1);
     }
   }
@@ -172,6 +178,28 @@ class SendMailHandTest {
                     .fails(RunbookError.TARGET_UNSENT, SendMail.CONTRACT, to("ben")))
             .contains("\"relay\"", "check");
       }
+    }
+  }
+
+  @Test
+  void sesGetsTheMailOnceAndGivesItsOwnId() {
+    try (QueuedAws aws =
+        new QueuedAws().then(200, "{'MessageId':'0106-ab'}").then(HttpExchange::close)) {
+      Systems systems =
+          HandsOfYaml.of(
+                  HandsOfYaml.ACCOUNT
+                      + "systems: { post: { kind: ses, account: tools, region: us-west-2, from: a@shop.test, domains: [shop.test] } }")
+              .systems();
+      HandsOfYaml ses = new HandsOfYaml(InstallationHands.NONE.on(systems, aws.calls()), systems);
+      assertThat(ses.act(SendMail.CONTRACT, to("duty@shop.test")).messageId())
+          .isEqualTo("<0106-ab@us-west-2.amazonses.com>");
+      assertThat(ses.fails(RunbookError.OUTCOME_UNKNOWN, SendMail.CONTRACT, to("duty@shop.test")))
+          .contains("\"post\"");
+      assertThat(aws.asked())
+          .hasSize(2)
+          .first()
+          .asString()
+          .contains("duty@shop.test", "Credential=tools/", "/us-west-2/ses/");
     }
   }
 }

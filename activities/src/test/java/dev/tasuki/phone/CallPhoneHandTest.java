@@ -3,12 +3,19 @@ package dev.tasuki.phone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.activity.HandList;
 import dev.tasuki.activity.HandsOfYaml;
 import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.aws.QueuedAws;
 import dev.tasuki.catalogue.people.CallPhone;
+import dev.tasuki.outbound.Systems;
+import dev.tasuki.people.Addressees;
 import dev.tasuki.problem.RunbookError;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +80,7 @@ class CallPhoneHandTest {
         .hasMessageContaining("has not ended");
     twilio.ending = "completed";
     assertThat(hands.probe(CallPhone.CONTRACT, attempt)).isInstanceOf(ProbeAnswer.Happened.class);
+    assertThat(hands.act(CallPhone.CONTRACT, attempt).answered()).isTrue();
     assertThat(twilio.calls).hasSize(1);
   }
 
@@ -88,5 +96,45 @@ class CallPhoneHandTest {
     assertThat(hands.fails(RunbookError.TARGET_THROTTLED, CallPhone.CONTRACT, INPUT))
         .contains("\"voice\"");
     assertThat(twilio.calls).isEmpty();
+  }
+
+  @Test
+  void theDoctorTriesTheLoginAndCallsNobody() {
+    assertThat(List.of(hands, with(", flow: " + FakeTwilio.FLOW), with(", user: SK1")))
+        .map(HandsOfYaml::healthy)
+        .containsExactly(true, true, false);
+    assertThat(twilio.calls).isEmpty();
+  }
+
+  @Test
+  void aCallOfConnectIsFollowedToItsEndAfterAReadFailed() {
+    try (QueuedAws aws =
+        new QueuedAws()
+            .then(200, "{'ContactId':'c-1'}")
+            .then(200, "{'Contact':{}}")
+            .thenError(403, "AccessDeniedException", "no")
+            .then(200, "{'Contact':{'DisconnectTimestamp':1}}")
+            .then(200, "{'Attributes':{'acknowledged':'true'}}")) {
+      Systems systems =
+          HandsOfYaml.of(
+                  HandsOfYaml.ACCOUNT
+                      + "systems: { voice: { kind: connect, account: tools, from: '+12025550100', instance: '%1$s', flow: '%1$s' } }"
+                          .formatted(new UUID(0, 0)))
+              .systems();
+      Addressees people = ((CallPhoneHand) hands.hands().of(CallPhone.CONTRACT)).people();
+      HandsOfYaml connect =
+          new HandsOfYaml(
+              new HandList(List.of(new CallPhoneHand(systems, aws.calls(), people)), Set.of()),
+              systems);
+      assertThat(connect.fails(RunbookError.OUTCOME_UNKNOWN, CallPhone.CONTRACT, attempt))
+          .contains("\"voice\"");
+      assertThat(connect.probe(CallPhone.CONTRACT, attempt).toString())
+          .contains("acknowledged=true");
+      assertThat(aws.asked())
+          .filteredOn(request -> request.contains("outbound-voice"))
+          .singleElement()
+          .asString()
+          .contains("+819012345678", "Checkout fails.");
+    }
   }
 }

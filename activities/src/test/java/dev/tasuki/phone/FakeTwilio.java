@@ -25,7 +25,7 @@ import org.xml.sax.InputSource;
  * the second look.
  */
 public final class FakeTwilio implements AutoCloseable {
-  static final String FLOW = "FW" + "2".repeat(32);
+  static final String FLOW = "FW22222222222222222222222222222222";
   private static final String ACCOUNT = "AC" + "1".repeat(32);
 
   /** Number and spoken text of each call. */
@@ -65,6 +65,8 @@ public final class FakeTwilio implements AutoCloseable {
     Map<String, ?> answer =
         switch (exchange.getRequestMethod() + " " + path) {
           case "POST Calls.json" -> place(exchange, "CA1");
+          case "GET Calls.json" -> Map.of("calls", List.of());
+          case "GET /v2/Flows/" + FLOW -> Map.of("sid", FLOW);
           case "POST Executions" -> place(exchange, "FN1");
           case "GET Calls/CA1.json" ->
               Map.of("status", looks.incrementAndGet() < 2 ? "ringing" : ending);

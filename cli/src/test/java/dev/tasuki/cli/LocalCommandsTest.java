@@ -23,6 +23,10 @@ class LocalCommandsTest {
     assertThat(run.code).isZero();
     assertThat(run.out).contains("node-replace").contains("disruptive");
     assertThat(CommandRun.of(Map.of(), "runbooks", "no-such-symptom").code).isEqualTo(1);
+    assertThat(run.out).contains("its trigger names KubeNodeNotReady");
+    CommandRun near = CommandRun.of(Map.of(), "runbooks", "replacing", "broken", "nodes");
+    assertThat(near.code).isEqualTo(1);
+    assertThat(near.out).contains("node-replace", "its name or title has replacing, nodes");
   }
 
   @Test

@@ -77,6 +77,7 @@ public final class Sandbox implements AutoCloseable {
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
       WireModels models = WireModels.of(tools);
       this.aws = part(AwsStandIn.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
+      aws.play(SandboxContacts.SCENARIO);
       tell("progress.cluster", options.nodes());
       this.cluster = part(SandboxCluster.start(aws, kubernetes, options.nodes()));
       folder.write(

@@ -47,6 +47,7 @@ final class StateFolder implements AutoCloseable {
     StateFolder made = new StateFolder(ClaimedFolder.claim(folder));
     try {
       Files.createDirectories(made.file("logs"));
+      Files.createDirectories(made.file("services"));
       Files.createDirectories(made.file("secrets"));
       Files.createDirectories(made.file("evidence"));
     } catch (IOException e) {
@@ -102,7 +103,14 @@ final class StateFolder implements AutoCloseable {
     facts.people().forEach(person -> secret(person.name() + "-token", person.token()));
     secret("systems-token", facts.systems().token());
     String systems = facts.systems().configuration(reference("systems-token"));
-    text(configuration(), yaml(facts, keys) + systems, false);
+    text(file("services/shop.yaml"), SandboxContacts.SERVICE, false);
+    text(
+        configuration(),
+        yaml(facts, keys)
+            + SandboxContacts.probes(facts.ports())
+            + systems
+            + SandboxContacts.SYSTEMS,
+        false);
   }
 
   /** Writes a kubeconfig that only its owner reads, and says where it is. */
@@ -241,7 +249,7 @@ final class StateFolder implements AutoCloseable {
         people.stream()
             .map(
                 person ->
-                    "    %s: { slack-user: %s, tokens: [{ hash: \"%s\", expires: %s }] }"
+                    "    %s: { slack-user: %s, tokens: [{ hash: \"%s\", expires: %s }], mail: %1$s@example.com, phone: \"+12025550199\" }"
                         .formatted(
                             person.name(),
                             person.slackUser(),

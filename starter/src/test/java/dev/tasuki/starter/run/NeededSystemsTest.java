@@ -52,6 +52,9 @@ final class NeededSystemsTest {
         "action: ticket.find, with: { project: other }",
         "action: pager.get, with: { key: k, system: '${run.id}' }",
         "run: inner",
+        "action: mail.send, with: { to: [aiko], subject: a, body: b }",
+        "action: phone.call, with: { person: aiko, message: a }",
+        "action: service.describe, with: { name: shop }",
         "steps: [ { wait: 1s } ], finally: [ { id: last, action: alertmanager.unsilence, with: { key: k } } ]",
         "action: ticket.update, with: { id: A-1 }, undo: [ { id: back, action: alertmanager.unsilence, with: { key: k } } ]"
       })

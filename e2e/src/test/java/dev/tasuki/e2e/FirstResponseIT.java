@@ -1,0 +1,162 @@
+package dev.tasuki.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.api.FreezeRequest;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.aws.AwsRequest;
+import dev.tasuki.sandbox.process.ChildProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * One run with every probe, all knowledge and every way to people, in which two answers are lost.
+ */
+@Timeout(600)
+@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+final class FirstResponseIT {
+  private static final String CALL = "connect:StartOutboundVoiceContact";
+  private static final String MAIL = "sesv2:SendEmail";
+
+  @Test
+  void peopleAreToldOnceWhatTheProbesFound(@TempDir Path folder, @TempDir Path data)
+      throws Exception {
+    try (LocalPostgres postgres = new LocalPostgres(data);
+        DatagramSocket silentDns = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        Sandbox sandbox =
+            Sandbox.prepare(
+                SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+      configure(sandbox, postgres, silentDns.getLocalPort());
+      sandbox.startApplications();
+      FreezeRequest freeze =
+          new FreezeRequest(
+              "declare",
+              "sale",
+              List.of(sandbox.clusterName()),
+              List.of(),
+              Optional.empty(),
+              List.of(),
+              "the sale is on",
+              UUID.randomUUID().toString());
+      Recovery.done(
+          sandbox
+              .api()
+              .post("/api/v1/freezes", sandbox.person(DemoPerson.TARO), Json.write(freeze)));
+      Recovery watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
+
+      String run =
+          ManualStart.execute(
+              sandbox,
+              "first-response",
+              Map.of("web", sandbox.ports().starterManagement(), "database", postgres.port),
+              "the shop fails");
+      watch.awaitQuestion(run);
+      watch.approve(run);
+      for (String step : List.of("lost", "lostMail")) {
+        RunView.Held held =
+            watch
+                .await(
+                    run,
+                    "asks about " + step,
+                    view -> view.held().stream().anyMatch(one -> one.path().endsWith(step)))
+                .held()
+                .getFirst();
+        assertThat(held.unknown()).as(held.toString()).isTrue();
+        Recovery.done(watch.order(run, DemoPerson.HANAKO, held, WayOn.DONE));
+      }
+      watch.awaitEnd(run);
+
+      assertThat(sent(sandbox, CALL))
+          .extracting(call -> call.at("/Attributes/message").asText())
+          .containsExactly("The shop fails.", "The shop fails.");
+      assertThat(sent(sandbox, MAIL)).hasSize(2);
+      assertThat(
+              new String(
+                  Base64.getDecoder()
+                      .decode(sent(sandbox, MAIL).getFirst().at("/Content/Raw/Data").asText()),
+                  UTF_8))
+          .contains(
+              "To: hanako@example.com, taro@example.com",
+              "X-Runbook-Key: tasuki-",
+              "channel=C0OPENED1");
+      String slack = sandbox.slack().standIn().calls().toString();
+      assertThat(slack)
+          .contains(
+              "http true, tcp true, tls false, dns timed out, sql 42, freeze sale, try node-replace, acknowledged true",
+              "@ap-northeast-1.amazonses.com");
+      try (Frontend temporal = new Frontend(sandbox)) {
+        assertThat(slack + temporal.history(run))
+            .contains("aws-secretsmanager/shop-probe")
+            .doesNotContain(LocalPostgres.PASSWORD);
+      }
+      for (ChildProcess process : sandbox.processes()) {
+        assertThat(process.log()).content().doesNotContain(LocalPostgres.PASSWORD);
+      }
+    }
+  }
+
+  private static List<JsonNode> sent(Sandbox sandbox, String operation) {
+    return sandbox.aws().requests().stream()
+        .filter(request -> request.operation().equals(operation))
+        .map(AwsRequest::parameters)
+        .toList();
+  }
+
+  private static void configure(Sandbox sandbox, LocalPostgres postgres, int dns)
+      throws IOException {
+    try (InputStream text = FirstResponseIT.class.getResourceAsStream("first-response.yaml")) {
+      Files.copy(
+          Objects.requireNonNull(text),
+          Files.createDirectory(sandbox.folder().resolve("own")).resolve("first-response.yaml"));
+    }
+    String probes =
+        """
+        probes:
+          resolvers: { own: { servers: [127.0.0.1], port: %d } }
+          allow:
+            - { hosts: [127.0.0.1], ports: [%d], certificate-authority: "%s", secrets: [secret:aws-secretsmanager/shop-probe] }
+        """
+            .formatted(dns, postgres.port, postgres.certificate);
+    Files.writeString(
+        sandbox.configuration(),
+        Files.readString(sandbox.configuration())
+            .replace("runbooks: []", "runbooks: [own]")
+            .replace("probes:\n  allow:\n", probes));
+    sandbox
+        .aws()
+        .play(
+            """
+            answers:
+              - operation: secretsmanager:GetSecretValue
+                when: { SecretId: shop-probe }
+                answer: { SecretString: '{"username": "probe", "password": "%s"}' }
+            faults:
+              - { operation: "connect:DescribeContact", fault: denied, times: 1 }
+              - { operation: "%s", fault: lost-answer, skip: 1 }
+              - { operation: "%s", fault: lost-answer, skip: 1 }
+            """
+                .formatted(LocalPostgres.PASSWORD, CALL, MAIL));
+  }
+}
