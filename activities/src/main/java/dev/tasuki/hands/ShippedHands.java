@@ -59,7 +59,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Every hand of this version. An action of the catalogue that has none here is contract only. */
+/** The hands of this version: one for each action of the catalogue. */
 public final class ShippedHands {
 
   private ShippedHands() {}

@@ -6,7 +6,6 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.type.DurationText;
 import java.util.List;
 import java.util.Locale;
@@ -33,29 +32,20 @@ final class ActionsPage {
         + "What runbooks may call. An input marked *target* has to be known when a gate opens; one"
         + " marked *constant* takes no template; one marked *secret* takes a reference"
         + " `secret:provider/name` and nothing else, and no other input takes one.\n\n"
-        + "**Contract only**: runbooks can be written against the action and tested, but this"
-        + " version has nothing that does it; a run fails there with `TSK415`.\n\n"
-        + "| action | what it does | hand |\n| --- | --- | --- |\n"
+        + "| action | what it does |\n| --- | --- |\n"
         + catalogue.all().stream().map(ActionsPage::row).collect(Collectors.joining())
         + actions
         + records.text();
   }
 
   private static String row(ActionContract<?, ?> contract) {
-    return "| [`%s`](#%s) | %s | %s |\n"
-        .formatted(
-            contract.name(),
-            contract.name().replace(".", ""),
-            contract.summary(),
-            ShippedHands.unconnected().contractOnly(contract.name()) ? "contract only" : "yes");
+    return "| [`%s`](#%s) | %s |\n"
+        .formatted(contract.name(), contract.name().replace(".", ""), contract.summary());
   }
 
   private static String action(ActionContract<?, ?> contract, RecordTables records) {
     StringBuilder page = new StringBuilder();
     page.append("\n## `%s`\n\n%s\n\n".formatted(contract.name(), contract.summary()));
-    if (ShippedHands.unconnected().contractOnly(contract.name())) {
-      page.append("**Contract only**: this version has no hand for it.\n\n");
-    }
     page.append(promise(contract));
     ContractSchema schema =
         contract.variants().isEmpty()

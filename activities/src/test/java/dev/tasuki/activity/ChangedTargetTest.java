@@ -144,7 +144,7 @@ class ChangedTargetTest {
         .filter(contract -> !contract.name().equals("aws.call"))
         // What a person does rests on no facts that a hand reads.
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
-        .filter(contract -> !ShippedHands.unconnected().contractOnly(contract.name()))
+
         // The sandbox has their stand-ins, and its ChangedSystemsTest has each of them.
         .filter(
             contract ->

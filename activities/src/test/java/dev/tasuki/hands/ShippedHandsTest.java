@@ -10,13 +10,17 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand;
 import dev.tasuki.activity.HandList;
+import dev.tasuki.activity.HandsOfYaml;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.slack.PostMessageHand;
+import dev.tasuki.slack.SlackApi;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +67,20 @@ class ShippedHandsTest {
         .filteredOn(method -> Set.of("act", "look").contains(method.getName()))
         .extracting(JavaMethod::getFullName)
         .isEmpty();
+  }
+
+  @Test
+  void noActionOfTheCatalogueLacksAHand() {
+    try (SlackApi neverCalled =
+        new SlackApi("http://slack.invalid/", () -> "", Duration.ofSeconds(1))) {
+      HandList withSlack =
+          HandsOfYaml.of("", Duration.ofSeconds(1), Optional.of(neverCalled)).hands();
+      assertThat(StandardCatalogue.get().all())
+          .extracting(ActionContract::name)
+          .isNotEmpty()
+          .filteredOn(action -> shipped.find(action).or(() -> withSlack.find(action)).isEmpty())
+          .isEmpty();
+    }
   }
 
   @Test

@@ -29,7 +29,6 @@ import dev.tasuki.catalogue.kubernetes.TaintNode;
 import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode;
 import dev.tasuki.configuration.Guarded;
-import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.problem.RunbookError;
 import java.time.Duration;
 import java.util.List;
@@ -288,7 +287,6 @@ class UntouchableIT {
                 .map(ActionContract::name)
                 .filter(name -> name.startsWith("kubernetes.") || name.startsWith("argocd."))
                 .filter(name -> !LISTED.contains(name))
-                .filter(name -> !ShippedHands.unconnected().contractOnly(name))
                 .toList());
   }
 }
