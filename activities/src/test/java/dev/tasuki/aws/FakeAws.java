@@ -34,6 +34,10 @@ final class FakeAws implements AutoCloseable {
     server = new LoopbackServer(this::serve);
   }
 
+  ConfiguredAccounts accounts() {
+    return clients(shop(Optional.of(server.url())));
+  }
+
   SdkCalls calls() {
     return QueuedAws.calls(server.url());
   }
@@ -126,6 +130,9 @@ final class FakeAws implements AutoCloseable {
               ? wrapped(action, "<Activity><ActivityId>activity-1</ActivityId></Activity>")
               : "<ErrorResponse><Error><Code>InternalFailure</Code><Message>oops</Message></Error>"
                   + "</ErrorResponse>";
+      case "GetCallerIdentity" ->
+          wrapped(
+              action, "<Account>123456789012</Account><Arn>arn:aws:iam::123456789012:root</Arn>");
       case "DescribeInstances" ->
           "<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>"
               + instanceId

@@ -8,6 +8,7 @@ import dev.tasuki.activity.Hand;
 import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.attempt.TargetClaim;
 import dev.tasuki.aws.call.AwsError;
 import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Input;
@@ -15,6 +16,7 @@ import dev.tasuki.catalogue.aws.ReplaceInstance.Output;
 import dev.tasuki.kubernetes.access.OneNodeCluster;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +58,20 @@ class ReplaceInstanceHandTest {
 
   private ProbeAnswer probe() {
     return hand.probe(N1, new RecordingAttempt(Calls.hinted(call, identity())));
+  }
+
+  @Test
+  void theLimitsOfTheAccountRefuseTheLookAndTheChange() {
+    try (ConfiguredAccounts accounts = aws.accounts();
+        SdkCalls limited =
+            new SdkCalls(
+                new AccountAccess(accounts, List.of(), _ -> new TargetClaim.Totals(1, 201)))) {
+      hand = new ReplaceInstanceHand(limited, cluster);
+
+      assertThatThrownBy(() -> hand.look(N1, attempt)).hasMessageContaining("targets-per-run");
+      assertThatThrownBy(() -> hand.act(N1, attempt)).hasMessageContaining("targets-per-run");
+      assertThat(attempt.fences()).isZero();
+    }
   }
 
   @Test

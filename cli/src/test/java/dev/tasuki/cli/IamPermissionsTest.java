@@ -111,7 +111,7 @@ class IamPermissionsTest {
             "Allow iam:DeleteRolePolicy arn:aws:iam::123456789012:role/api",
             "Deny iam:PutRolePolicy arn:aws:iam::123456789012:role/ops/tasuki-change",
             "Deny iam:PutRolePolicy arn:aws:iam::123456789012:role/emergency-*")
-        .noneMatch(line -> line.matches("Allow .* \\*|.*:(Describe|List|Get).*"));
+        .noneMatch(line -> line.matches("Allow .* \\*|.*:(Describe|List|Get|PutUser).*"));
   }
 
   @Test

@@ -19,10 +19,20 @@ public final class ManualStart {
   /** Returns the run's id. */
   public static String execute(
       Sandbox sandbox, String runbook, Map<String, Object> parameters, String reason) {
+    return execute(sandbox, sandbox.clusterName(), runbook, parameters, reason);
+  }
+
+  /** The same on another target. */
+  public static String execute(
+      Sandbox sandbox,
+      String target,
+      String runbook,
+      Map<String, Object> parameters,
+      String reason) {
     StartRequest request =
         new StartRequest(
             runbook,
-            Optional.of(sandbox.clusterName()),
+            Optional.of(target),
             new TreeMap<>(parameters),
             Optional.of("execute"),
             Optional.of(reason),

@@ -25,6 +25,9 @@ public final class IdentityRights {
   private final List<IamStatement> denied = new ArrayList<>();
 
   void allow(String action, List<String> arns, String runbook) {
+    if (arns.isEmpty()) {
+      return;
+    }
     resources.computeIfAbsent(action, _ -> new TreeSet<>()).addAll(arns);
     runbooks.computeIfAbsent(action, _ -> new TreeSet<>()).add(runbook);
   }

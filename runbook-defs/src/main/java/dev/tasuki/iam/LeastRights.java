@@ -205,7 +205,11 @@ public final class LeastRights {
                     && text.field().equals("principal")
                     && text.value().matches("arn:[a-z-]+:iam::[\\d*]+:(role|user)/[\\w+=,.@/*-]+"))
         .findFirst()
-        .map(principal -> List.of(principal.value()))
+        .map(
+            principal ->
+                action.action().contains(principal.value().contains(":role/") ? "User" : "Role")
+                    ? List.<String>of()
+                    : List.of(principal.value()))
         .orElseGet(() -> arns.of(action, texts));
   }
 

@@ -39,7 +39,16 @@ final class ProtectedTags {
 
   /** {@code names} are those of the request, and those of its step. */
   void check(List<String> names) {
-    if (account.limits().protectedTags().isEmpty() || names.isEmpty()) {
+    if (account.limits().protectedTags().isEmpty()) {
+      return;
+    }
+    if (change.toString().matches("dynamodb (BatchWriteItem|.*Execute.*)")) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNTOUCHABLE,
+          "%s is refused: no parameter names its tables, so their tags cannot be read; use an operation with \"tableName\""
+              .formatted(change));
+    }
+    if (names.isEmpty()) {
       return;
     }
     List<String> ids =

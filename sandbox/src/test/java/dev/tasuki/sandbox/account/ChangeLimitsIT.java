@@ -90,7 +90,8 @@ class ChangeLimitsIT {
       s3 DeleteObject bucket: kept, key: a | has the tag
           s3 CopyObject sourceBucket: other, sourceKey: a, destinationBucket: kept, destinationKey: a | has the tag
       s3 DeleteObjects bucket: other, delete: { objects: [{ key: a }, { key: b }, { key: c }] } | makes 3 targets
-      iam DeleteRole roleName: kept | has the tag
+      dynamodb ExecuteStatement statement: DELETE FROM kept | names its tables
+          iam DeleteRole roleName: kept | has the tag
       iam DeleteRole roleName: TASUKI-change | Tasuki itself
       iam DeleteRole roleName: worker | Tasuki itself
       iam DeleteAccessKey accessKeyId: AKIA1 | without "userName"

@@ -1,0 +1,123 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.json.Json;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.tools.Tools;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The count of a run's targets on a real Temporal server, over a killed worker. */
+@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+final class AccountLimitsIT {
+
+  private static String runbook(String steps) {
+    return """
+      runbook: reboot
+      title: Reboot three databases
+      category: cloud
+      owner: "@platform-sre"
+      target: account
+      lock: databases
+      steps:
+      %s  - id: look
+          action: aws.call
+          with: { service: sts, operation: GetCallerIdentity }
+          until: result.account == target.id
+          within: 1m
+      """
+        .formatted(steps);
+  }
+
+  private static final String STEP =
+      """
+        - id: %1$s
+          gate: Reboot it?
+          action: aws.call
+          with: { service: rds, operation: RebootDBInstance, params: { dbInstanceIdentifier: %1$s } }
+          undo: { none: A reboot passes. }
+      """;
+
+  private static String account(String owner, String endpoint, Path secrets) {
+    return """
+      accounts:
+        limited:
+          id: "210987654321"
+          owner: "%s"
+          regions: [eu-west-1]
+          endpoint: "%s"
+          access-key-id: "file:%3$s/aws-key-id"
+          secret-access-key: "file:%3$s/aws-secret-key"
+          read: { role: "arn:aws:iam::210987654321:role/reads" }
+          change: { role: "arn:aws:iam::210987654321:role/changes" }
+          targets-per-run: 2
+      """
+        .formatted(owner, endpoint, secrets);
+  }
+
+  @Test
+  void aNewWorkerRefusesTheTargetOverTheLimitBeforeAnybodyIsAsked(@TempDir Path folder)
+      throws IOException {
+    Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
+    Path library = Files.createDirectory(folder.resolve("runbooks"));
+    Files.writeString(
+        library.resolve("reboot.yaml"),
+        runbook(STEP.formatted("one") + STEP.formatted("two") + STEP.formatted("three")));
+    Tools tools = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH).fetch();
+    try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
+        AwsStandIn aws = AwsStandIn.alone(WireModels.of(tools), "eu-west-1")) {
+      aws.play("answers: [{ operation: 'rds:*', fill: true }]");
+      Files.writeString(
+          sandbox.configuration(),
+          Files.readString(sandbox.configuration())
+              .replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
+              .replace(
+                  "accounts:\n",
+                  account(
+                      DemoPerson.ON_CALL,
+                      aws.url(),
+                      Objects.requireNonNull(sandbox.tokenFile(DemoPerson.HANAKO).getParent()))));
+      sandbox.startApplications();
+      Recovery watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
+      String run =
+          ManualStart.execute(sandbox, "limited", "reboot", Map.of(), "they are slow at night");
+
+      watch.approve(run);
+      var _ = watch.await(run, "asks again", view -> asksAt("two", view));
+      sandbox.killWorker();
+      sandbox.startWorker();
+      watch.approve(run);
+      RunView last =
+          watch.await(run, "stops", view -> !view.held().isEmpty() || asksAt("three", view));
+
+      assertThat(last.questions()).isEmpty();
+      assertThat(last.held().getFirst().why()).contains("makes 3 targets", "allows 2");
+      assertThat(aws.requests())
+          .filteredOn(request -> request.action().equals("RebootDBInstance"))
+          .hasSize(2);
+      assertThat(aws.requests())
+          .map(request -> request.parameters().path("SourceIdentity").asText())
+          .contains("approved-by=hanako");
+    }
+  }
+
+  private static boolean asksAt(String gate, RunView view) {
+    return view.questions().stream().anyMatch(question -> question.gate().equals(gate));
+  }
+}
