@@ -1,5 +1,6 @@
 package dev.tasuki.aws.sdk;
 
+import com.google.common.base.Throwables;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.aws.call.AwsAccess.AwsGrant;
 import dev.tasuki.aws.call.AwsAnswer;
@@ -8,6 +9,9 @@ import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.message.ShortText;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -77,17 +81,19 @@ final class SdkClients implements AutoCloseable {
     Object client =
         clients.computeIfAbsent(
             new ClientKey(call.service(), grant.region(), grant.endpoint()),
-            key -> client(type, key));
+            key -> client(service, key));
     AwsRequest.Builder request =
-        (AwsRequest.Builder)
-            invoke(ServiceJars.load(service, "model." + operation.sdkRequest()), null, "builder");
+        (AwsRequest.Builder) builder(service, "model." + operation.sdkRequest(), "$Builder");
+    Class<?> answered =
+        ServiceJars.load(
+            service, "model." + operation.sdkRequest().replaceFirst("Request$", "Response"));
     values.fill((SdkPojo) request, operation.input(), call.params(), "params");
     request.overrideConfiguration(
         own -> own.credentialsProvider(StaticCredentialsProvider.create(grant.credentials())));
     AwsResponse response =
         (AwsResponse)
             ScopedValue.where(Transmission.CURRENT, transmission)
-                .call(() -> invoke(type, client, operation.sdkMethod(), request.build()));
+                .call(() -> invoke(type, operation.sdkMethod(), answered, client, request.build()));
     String id =
         response
             .sdkHttpResponse()
@@ -98,8 +104,9 @@ final class SdkClients implements AutoCloseable {
         id.equals("UNKNOWN") ? "" : ShortText.of(id, 128));
   }
 
-  private Object client(Class<?> type, ClientKey key) {
-    AwsClientBuilder<?, ?> builder = (AwsClientBuilder<?, ?>) invoke(type, null, "builder");
+  private Object client(AwsService service, ClientKey key) {
+    AwsClientBuilder<?, ?> builder =
+        (AwsClientBuilder<?, ?>) builder(service, service.metadata().sdkClient(), "Builder");
     ClientOverrideConfiguration.Builder settings =
         ClientOverrideConfiguration.builder()
             .retryStrategy(AwsRetryStrategy.doNotRetry())
@@ -112,11 +119,8 @@ final class SdkClients implements AutoCloseable {
           URI.create(endpoint.getScheme() + "://localhost" + endpoint.getRawPath()));
       settings.addExecutionInterceptor(new OneHost(endpoint));
       if (key.service().equals("s3")) {
-        invoke(
-            ServiceJars.load(AwsServices.of("s3"), "S3BaseClientBuilder"),
-            builder,
-            "forcePathStyle",
-            true);
+        Class<?> s3 = ServiceJars.load(service, "S3BaseClientBuilder");
+        invoke(s3, "forcePathStyle", s3, builder, true);
       }
     }
     ((SdkSyncClientBuilder<?, ?>) builder).httpClient(http);
@@ -139,19 +143,27 @@ final class SdkClients implements AutoCloseable {
     }
   }
 
+  /** By a handle: reflection would load the classes of every operation of the service. */
   private static Object invoke(
-      Class<?> type, @Nullable Object on, String method, Object... arguments) {
+      Class<?> type, String method, Class<?> returned, @Nullable Object on, Object... arguments) {
+    MethodType signature =
+        MethodType.methodType(
+            returned, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
     try {
-      return type.getMethod(
-              method, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new))
-          .invoke(on, arguments);
-    } catch (ReflectiveOperationException e) {
-      switch (e.getCause()) {
-        case RuntimeException thrown -> throw thrown;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(type.getName() + "." + method, e);
-      }
+      MethodHandle handle =
+          on == null
+              ? MethodHandles.publicLookup().findStatic(type, method, signature)
+              : MethodHandles.publicLookup().findVirtual(type, method, signature).bindTo(on);
+      return handle.invokeWithArguments(arguments);
+    } catch (Throwable e) {
+      Throwables.throwIfUnchecked(e);
+      throw new IllegalStateException(type.getName() + "." + method, e);
     }
+  }
+
+  private static Object builder(AwsService service, String name, String suffix) {
+    return invoke(
+        ServiceJars.load(service, name), "builder", ServiceJars.load(service, name + suffix), null);
   }
 
   @Override

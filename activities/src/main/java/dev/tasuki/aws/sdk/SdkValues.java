@@ -13,7 +13,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class SdkValues {
         (name, value) -> {
           String at = path + "." + name;
           Member member = service.shape(shape).member(name.toString()).orElse(null);
-          SdkField<?> field = member == null ? null : fields.get(member.sdkName());
+          SdkField<?> field = member == null ? null : field(fields, member);
           if (member == null || field == null) {
             throw new RunbookException(
                 RunbookError.INPUT_INVALID, "AWS takes no parameter \"%s\"".formatted(at));
@@ -86,11 +85,9 @@ final class SdkValues {
                       toSdk(inner, shape.element().shape(), item, path + "." + key)));
           yield typed;
         }
-        case STRING -> text(value);
-        case INTEGER, LONG, FLOAT, DOUBLE -> number(field, new BigDecimal(text(value)));
+        case STRING, TIMESTAMP, INTEGER, LONG, FLOAT, DOUBLE -> scalar(field, text(value));
         case BOOLEAN ->
             value.equals("true") || (!value.equals("false") && as(Boolean.class, value));
-        case TIMESTAMP -> MomentText.parse(text(value)).orElseThrow(IllegalArgumentException::new);
         case BLOB ->
             SdkBytes.fromByteArray(
                 value instanceof byte[] bytes ? bytes : Base64.getDecoder().decode(text(value)));
@@ -120,13 +117,16 @@ final class SdkValues {
         : as(String.class, value);
   }
 
-  private static Object number(SdkField<?> field, BigDecimal number) {
+  /** By the SDK's type: it takes some of the model's strings as numbers or times. */
+  private static Object scalar(SdkField<?> field, String text) {
     return switch (field.marshallingType().getTargetClass().getSimpleName()) {
-      case "Integer" -> number.intValueExact();
-      case "Long" -> number.longValueExact();
-      case "Float" -> number.floatValue();
-      case "Double" -> number.doubleValue();
-      default -> number;
+      case "Integer" -> new BigDecimal(text).intValueExact();
+      case "Long" -> new BigDecimal(text).longValueExact();
+      case "Float" -> new BigDecimal(text).floatValue();
+      case "Double" -> new BigDecimal(text).doubleValue();
+      case "BigDecimal" -> new BigDecimal(text);
+      case "Instant" -> MomentText.parse(text).orElseThrow(IllegalArgumentException::new);
+      default -> text;
     };
   }
 
@@ -149,7 +149,7 @@ final class SdkValues {
     Map<String, SdkField<?>> fields = fields(answer);
     SortedMap<String, Object> plain = new TreeMap<>();
     for (Member member : service.shape(shape).members()) {
-      Optional.ofNullable(fields.get(member.sdkName()))
+      Optional.ofNullable(field(fields, member))
           // getValueOrDefault alone would make up a client token where AWS sent none.
           .filter(field -> answerHas(answer, field))
           .flatMap(field -> plain(field.getValueOrDefault(answer), member.shape()))
@@ -188,6 +188,7 @@ final class SdkValues {
       case SdkBytes bytes ->
           Optional.of(Base64.getEncoder().encodeToString(bytes.asByteArrayUnsafe()));
       case Instant time -> Optional.of(time.toString());
+      case BigDecimal amount -> Optional.of(amount.toPlainString());
       case Integer _, Long _ -> Optional.of(((Number) value).longValue());
       // JSON has no NaN. By way of text, so that the float 0.1 stays 0.1.
       case Number real ->
@@ -203,8 +204,13 @@ final class SdkValues {
     return shape.type() == AwsShape.Type.DOCUMENT ? name : shape.element().shape();
   }
 
+  /** Where Java reserves the name, as with {@code Return}, the field is named like its getter. */
+  private static @Nullable SdkField<?> field(Map<String, SdkField<?>> fields, Member member) {
+    return fields.get(fields.containsKey(member.sdkName()) ? member.sdkName() : member.name());
+  }
+
   private static Map<String, SdkField<?>> fields(SdkPojo object) {
-    Map<String, SdkField<?>> byName = new HashMap<>();
+    Map<String, SdkField<?>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     object.sdkFields().forEach(field -> byName.put(field.memberName(), field));
     return byName;
   }

@@ -27,7 +27,8 @@ public final class WireOperation {
   }
 
   public String name() {
-    return model.path("name").asText();
+    // CloudFront adds the version of its API.
+    return model.path("name").asText().replaceFirst("\\d{4}_\\d\\d_\\d\\d$", "");
   }
 
   public String serviceName() {

@@ -106,7 +106,14 @@ public final class WireShape {
       case "float", "double" -> DoubleNode.valueOf(1.5);
       case "timestamp" -> TextNode.valueOf("2026-01-02T03:04:05Z");
       case "blob" -> TextNode.valueOf("dGV4dA==");
-      default -> TextNode.valueOf(trait("enum").path(0).asText("text"));
+      // The SDK for Java reads these strings of Budgets and S3 as a number and a time.
+      default ->
+          TextNode.valueOf(
+              switch (name()) {
+                case "NumericValue" -> "1.5";
+                case "Expires" -> "Fri, 02 Jan 2026 03:04:05 GMT";
+                default -> trait("enum").path(0).asText("text");
+              });
     };
   }
 
