@@ -10,19 +10,11 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Signing;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,9 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class SecretsIT {
-  /** Shorter lines, such as those around a key, stand in many places. */
-  private static final int SHORTEST = 16;
-
   /** So many that a list of them is a large value, which goes to the payload store. */
   private static final int MORE_NODES = 80;
 
@@ -108,31 +97,13 @@ final class SecretsIT {
   @Test
   void noSecretIsInAHistoryALogAnErrorOrAMessage(Sandbox sandbox) throws Exception {
     List<String> answers = live(sandbox);
-    SortedMap<String, String> secrets = secrets(sandbox);
+    SortedMap<String, String> secrets = SecretSearch.configured(sandbox);
     secrets.put("in a large answer", IN_A_LARGE_ANSWER);
     assertThat(secrets.keySet())
         .contains("alert-token", "slack-bot-token", "slack-signing-secret", "signing-key");
-    SortedMap<String, String> places = new TreeMap<>();
+    SortedMap<String, String> places = SecretSearch.places(sandbox);
     places.put("answers", String.join("\n", answers));
-    places.put("slack", Json.write(sandbox.slack().standIn().messages()));
-    places.put(
-        "told in slack",
-        Json.write(
-            sandbox.slack().standIn().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
-    places.put("payload store", payloads(sandbox));
-    sandbox.processes().forEach(p -> places.put("log " + p.log().getFileName(), text(p.log())));
-    try (Frontend temporal = new Frontend(sandbox);
-        Stream<String> ids =
-            temporal.client().listExecutions("").map(run -> run.getExecution().getWorkflowId())) {
-      ids.distinct()
-          // The text form of an event shows its payloads as they are, not encoded.
-          .forEach(id -> places.put("history " + id, temporal.history(id).toString()));
-    }
-    secrets.forEach(
-        (name, secret) ->
-            places.forEach(
-                (place, content) ->
-                    assertThat(content.contains(secret)).as("%s in %s", name, place).isFalse()));
+    SecretSearch.assertNowhere(secrets, places);
     assertThat(places.get("history " + historyOf(places)))
         .as("what is not secret is found in this way")
         .contains("node-replace");
@@ -141,48 +112,11 @@ final class SecretsIT {
         .contains(IMAGE);
   }
 
-  /** All that lies there, one after the other. */
-  private static String payloads(Sandbox sandbox) throws IOException {
-    try (Stream<Path> files = Files.walk(sandbox.configuration().resolveSibling("evidence"))) {
-      return files
-          .filter(Files::isRegularFile)
-          .map(SecretsIT::text)
-          .collect(Collectors.joining("\n"));
-    }
-  }
-
-  /** Name → the longest line of each file, which is the secret itself. */
-  private static SortedMap<String, String> secrets(Sandbox sandbox) throws IOException {
-    SortedMap<String, String> secrets = new TreeMap<>();
-    try (Stream<Path> files = Files.list(sandbox.tokenFile(DemoPerson.HANAKO).getParent())) {
-      files
-          .filter(file -> !file.getFileName().toString().equals("kubeconfig"))
-          .forEach(
-              file ->
-                  text(file)
-                      .lines()
-                      .map(String::strip)
-                      .filter(line -> line.length() >= SHORTEST && !line.startsWith("-----"))
-                      .filter(line -> !line.startsWith("AKIA"))
-                      .findFirst()
-                      .ifPresent(line -> secrets.put(file.getFileName().toString(), line)));
-    }
-    return secrets;
-  }
-
   private static String historyOf(SortedMap<String, String> places) {
     return places.keySet().stream()
         .filter(place -> place.startsWith("history node-replace"))
         .findFirst()
         .orElseThrow()
         .substring("history ".length());
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file, e);
-    }
   }
 }

@@ -1,0 +1,100 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks for secrets in everything that a sandbox has written. */
+public final class SecretSearch {
+  /** Shorter lines, such as those around a key, stand in many places. */
+  private static final int SHORTEST = 16;
+
+  private SecretSearch() {}
+
+  /** Name → content of messages, payload store, logs and histories. */
+  public static SortedMap<String, String> places(Sandbox sandbox) throws IOException {
+    SortedMap<String, String> places = new TreeMap<>();
+    places.put("slack", Json.write(sandbox.slack().standIn().messages()));
+    places.put(
+        "told in slack",
+        Json.write(
+            sandbox.slack().standIn().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
+    places.put("payload store", payloads(sandbox));
+    sandbox.processes().forEach(p -> places.put("log " + p.log().getFileName(), text(p.log())));
+    try (Frontend temporal = new Frontend(sandbox);
+        Stream<String> ids =
+            temporal.client().listExecutions("").map(run -> run.getExecution().getWorkflowId())) {
+      ids.distinct()
+          // The text form of an event shows its payloads as they are, not encoded.
+          .forEach(id -> places.put("history " + id, temporal.history(id).toString()));
+    }
+    return places;
+  }
+
+  public static void assertNowhere(Map<String, String> secrets, Map<String, String> places) {
+    List<String> found = new ArrayList<>();
+    secrets.forEach(
+        (name, secret) ->
+            places.forEach(
+                (place, content) -> {
+                  int at = content.indexOf(secret);
+                  if (at >= 0) {
+                    found.add(
+                        "%s in %s, behind: %s"
+                            .formatted(name, place, content.substring(Math.max(0, at - 80), at)));
+                  }
+                }));
+    assertThat(found).isEmpty();
+  }
+
+  /** All that lies there, one after the other. */
+  private static String payloads(Sandbox sandbox) throws IOException {
+    try (Stream<Path> files = Files.walk(sandbox.configuration().resolveSibling("evidence"))) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(SecretSearch::text)
+          .collect(Collectors.joining("\n"));
+    }
+  }
+
+  /** Name → the longest line of each file, which is the secret itself. */
+  public static SortedMap<String, String> configured(Sandbox sandbox) throws IOException {
+    SortedMap<String, String> secrets = new TreeMap<>();
+    try (Stream<Path> files = Files.list(sandbox.tokenFile(DemoPerson.HANAKO).getParent())) {
+      files
+          .filter(file -> !file.getFileName().toString().equals("kubeconfig"))
+          .forEach(
+              file ->
+                  text(file)
+                      .lines()
+                      .map(String::strip)
+                      .filter(line -> line.length() >= SHORTEST && !line.startsWith("-----"))
+                      .filter(line -> !line.startsWith("AKIA"))
+                      .findFirst()
+                      .ifPresent(line -> secrets.put(file.getFileName().toString(), line)));
+    }
+    return secrets;
+  }
+
+  private static String text(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
+    }
+  }
+}
