@@ -1,7 +1,5 @@
 package dev.tasuki.aws.sdk;
 
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
-
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
 import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
