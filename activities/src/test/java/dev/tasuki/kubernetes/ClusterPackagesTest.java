@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Which room of what works on clusters, or reaches them, may know which. */
+/** Which room of what works on clusters and AWS, or reaches them, may know which. */
 class ClusterPackagesTest {
   private static final String HOUSE = "dev.tasuki.";
   private static final String ENTRY = "kubernetes";
@@ -31,6 +31,8 @@ class ClusterPackagesTest {
   private static final String DRAIN = "kubernetes.drain";
   private static final String POD = "kubernetes.pod";
   private static final String WORKLOAD = "kubernetes.workload";
+  private static final String AWS_CALL = "aws.call";
+  private static final String AWS_ACTION = "aws.action";
 
   /** Of each room those that it may know beside itself. */
   private static final SortedMap<String, Set<String>> MAY_KNOW =
@@ -48,7 +50,21 @@ class ClusterPackagesTest {
               Map.entry(CERTIFICATE, Set.of()),
               Map.entry(ENTRY, Set.of(ACCESS, VIEW, READ, OBJECT, CERTIFICATE)),
               Map.entry("argocd", Set.of(ACCESS, VIEW, OBJECT)),
-              Map.entry("aws", Set.of(ACCESS, VIEW, NODE)),
+              Map.entry("aws", Set.of("aws.limit", "aws.sdk", ACCESS, AWS_CALL, NODE, VIEW)),
+              Map.entry(AWS_ACTION, Set.of(AWS_CALL)),
+              Map.entry("aws.action.ec2", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.eks", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.iam", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.query", Set.of(AWS_ACTION, AWS_CALL, VIEW)),
+              Map.entry("aws.action.rds", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.route53", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.s3", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.ssm", Set.of(AWS_ACTION, AWS_CALL, VIEW)),
+              Map.entry("aws.action.support", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry(AWS_CALL, Set.of()),
+              Map.entry("aws.generic", Set.of("aws", AWS_CALL)),
+              Map.entry("aws.limit", Set.of(AWS_CALL)),
+              Map.entry("aws.sdk", Set.of(AWS_CALL)),
               Map.entry("certmanager", Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry("helm", Set.of(ACCESS, VIEW, CONTAINER)),
               Map.entry("mesh", Set.of(ACCESS, VIEW, CONTAINER))));
