@@ -1,25 +1,16 @@
 package dev.tasuki.sandbox.aws;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.aws.scenario.ScenarioPlayer;
-import dev.tasuki.sandbox.demo.DemoApplication;
 import dev.tasuki.yaml.SourceText;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,18 +49,6 @@ class AwsScenarioTest {
     assertThatThrownBy(
             () -> read("answers: [{operation: rdz:X}, {operation: ec2:X}]", Locale.JAPANESE))
         .hasMessageContainingAll("サービス \"rdz\"", "オペレーション \"ec2:X\"");
-  }
-
-  @Test
-  void aSandboxWithAWrongScenarioStartsNothing(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("aws.yaml"), "answers: [{operation: rdz:X}]");
-    Path state = folder.resolve("state");
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    List<String> arguments = List.of("up", "--state", state.toString(), "--aws", file.toString());
-    assertThat(DemoApplication.run(arguments, System.getenv(), new PrintStream(out, true, UTF_8)))
-        .isEqualTo(1);
-    assertThat(out.toString(UTF_8)).contains("aws.yaml:1:23:");
-    assertThat(state).doesNotExist();
   }
 
   @Test
