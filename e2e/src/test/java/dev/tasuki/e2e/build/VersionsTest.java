@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -24,6 +25,9 @@ final class VersionsTest {
   private static final Pattern JAR =
       Pattern.compile("(?:.*/repository)?/(.+)/([^/]+)/([^/]+)/\\2-\\3\\.jar");
 
+  /** Libraries that share the group of a named one, and have version numbers of their own. */
+  private static final Set<String> RELEASED_APART = Set.of("angus-activation");
+
   @Test
   void everyJarOfAGroupThatThePomNamesHasItsVersion() throws Exception {
     SortedMap<String, String> named = named();
@@ -34,7 +38,7 @@ final class VersionsTest {
     for (MatchResult jar : jars()) {
       String group = jar.group(1).replace('/', '.');
       String wanted = named.get(group);
-      if (wanted != null) {
+      if (wanted != null && !RELEASED_APART.contains(jar.group(2))) {
         seen.put(group, wanted);
         if (!wanted.equals(jar.group(3))) {
           others.put(group + ":" + jar.group(2), jar.group(3) + " instead of " + wanted);
