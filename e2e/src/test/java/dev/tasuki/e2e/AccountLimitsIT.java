@@ -2,35 +2,44 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Resources;
 import dev.tasuki.json.Json;
+import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.aws.AwsStandIn;
 import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The count of a run's targets on a real Temporal server, over a killed worker. */
+/** Runs in an account with roles and limits, on a real Temporal server, over a killed worker. */
 @EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
 final class AccountLimitsIT {
 
   private static String runbook(String steps) {
     return """
       runbook: reboot
-      title: Reboot three databases
+      title: Help slow databases
       category: cloud
       owner: "@platform-sre"
       target: account
@@ -71,50 +80,89 @@ final class AccountLimitsIT {
         .formatted(owner, endpoint, secrets);
   }
 
-  @Test
-  void aNewWorkerRefusesTheTargetOverTheLimitBeforeAnybodyIsAsked(@TempDir Path folder)
-      throws IOException {
+  private static final String GROW =
+      """
+        - id: grow
+          gate: Grow it?
+          action: aws.ec2.grow-volume
+          with: { volumeId: vol-0123456789abcdef0, sizeGiB: 200 }
+          undo: { none: A volume never shrinks. }
+      """;
+
+  private final Path library;
+  @AutoClose private final Sandbox sandbox;
+  @AutoClose private final AwsStandIn aws;
+  private final Recovery watch;
+
+  AccountLimitsIT(@TempDir Path folder) throws IOException {
     Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
-    Path library = Files.createDirectory(folder.resolve("runbooks"));
-    Files.writeString(
-        library.resolve("reboot.yaml"),
-        runbook(STEP.formatted("one") + STEP.formatted("two") + STEP.formatted("three")));
+    library = Files.createDirectory(folder.resolve("runbooks"));
     Tools tools = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH).fetch();
-    try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
-        AwsStandIn aws = AwsStandIn.alone(WireModels.of(tools), "eu-west-1")) {
-      aws.play("answers: [{ operation: 'rds:*', fill: true }]");
-      Files.writeString(
-          sandbox.configuration(),
-          Files.readString(sandbox.configuration())
-              .replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
-              .replace(
-                  "accounts:\n",
-                  account(
-                      DemoPerson.ON_CALL,
-                      aws.url(),
-                      Objects.requireNonNull(sandbox.tokenFile(DemoPerson.HANAKO).getParent()))));
-      sandbox.startApplications();
-      Recovery watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
-      String run =
-          ManualStart.execute(sandbox, "limited", "reboot", Map.of(), "they are slow at night");
+    aws = AwsStandIn.alone(WireModels.of(tools), "eu-west-1");
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
+    watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
+  }
 
-      watch.approve(run);
-      var _ = watch.await(run, "asks again", view -> asksAt("two", view));
-      sandbox.killWorker();
-      sandbox.startWorker();
-      watch.approve(run);
-      RunView last =
-          watch.await(run, "stops", view -> !view.held().isEmpty() || asksAt("three", view));
+  private String start(String steps) throws IOException {
+    Files.writeString(library.resolve("reboot.yaml"), runbook(steps));
+    Files.writeString(
+        sandbox.configuration(),
+        Files.readString(sandbox.configuration())
+            .replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
+            .replace(
+                "accounts:\n",
+                account(
+                    DemoPerson.ON_CALL,
+                    aws.url(),
+                    Objects.requireNonNull(sandbox.tokenFile(DemoPerson.HANAKO).getParent()))));
+    sandbox.startApplications();
+    return ManualStart.execute(sandbox, "limited", "reboot", Map.of(), "they are slow at night");
+  }
 
-      assertThat(last.questions()).isEmpty();
-      assertThat(last.held().getFirst().why()).contains("makes 3 targets", "allows 2");
-      assertThat(aws.requests())
-          .filteredOn(request -> request.action().equals("RebootDBInstance"))
-          .hasSize(2);
-      assertThat(aws.requests())
-          .map(request -> request.parameters().path("SourceIdentity").asText())
-          .contains("approved-by=hanako");
-    }
+  @Test
+  void aNewWorkerRefusesTheTargetOverTheLimitBeforeAnybodyIsAsked() throws IOException {
+    aws.play("answers: [{ operation: 'rds:*', fill: true }]");
+    String run = start(STEP.formatted("one") + STEP.formatted("two") + STEP.formatted("three"));
+
+    watch.approve(run);
+    var _ = watch.await(run, "asks again", view -> asksAt("two", view));
+    sandbox.killWorker();
+    sandbox.startWorker();
+    watch.approve(run);
+    RunView last =
+        watch.await(run, "stops", view -> !view.held().isEmpty() || asksAt("three", view));
+
+    assertThat(last.questions()).isEmpty();
+    assertThat(last.held().getFirst().why()).contains("makes 3 targets", "allows 2");
+    assertThat(aws.requests())
+        .filteredOn(request -> request.action().equals("RebootDBInstance"))
+        .hasSize(2);
+    assertThat(aws.requests())
+        .map(request -> request.parameters().path("SourceIdentity").asText())
+        .contains("approved-by=hanako");
+  }
+
+  @Test
+  void aNewWorkerFinishesATypedActionWithoutASecondChange() throws IOException {
+    aws.play(
+        Resources.toString(
+            Resources.getResource(AwsStandIn.class, "scenarios/full-volume.yaml"),
+            StandardCharsets.UTF_8));
+    Predicate<AwsRequest> grows =
+        request -> request.action().equals("ModifyVolume") && !request.parameters().has("DryRun");
+    Barrier answer = aws.hold(grows, Moment.AFTER_EFFECT);
+    String run = start(GROW);
+
+    watch.approve(run);
+    answer.awaitReached(Duration.ofMinutes(1));
+    sandbox.killWorker();
+    answer.drop();
+    sandbox.startWorker();
+    RunView end = watch.await(run, "ends", view -> view.state().ended() || !view.held().isEmpty());
+
+    assertThat(end.state()).as("%s", end).isEqualTo(RunState.DONE);
+    assertThat(end.changes()).hasSize(1);
+    assertThat(aws.requests()).filteredOn(grows).hasSize(1);
   }
 
   private static boolean asksAt(String gate, RunView view) {
