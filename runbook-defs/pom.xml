@@ -39,4 +39,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>library</directory>
+        <targetPath>dev/tasuki/library</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

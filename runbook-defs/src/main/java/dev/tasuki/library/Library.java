@@ -254,7 +254,8 @@ public final class Library {
         .lines()
         .filter(line -> !line.isBlank())
         .filter(wanted)
-        .map(name -> new SourceText(SHIPPED + name, resource(name)))
+        .map(
+            name -> new SourceText(SHIPPED + name.substring(name.indexOf('/') + 1), resource(name)))
         .toList();
   }
 
