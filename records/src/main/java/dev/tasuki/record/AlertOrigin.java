@@ -1,5 +1,6 @@
 package dev.tasuki.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 
 /**
@@ -11,6 +12,24 @@ import java.time.Instant;
  * @param summary for people, bounded to 500 characters, never evaluated
  * @param link back to the source; empty if it gave none
  * @param since when this episode began
+ * @param proposed whether the run only looks, and offers people to carry the runbook out
  */
 public record AlertOrigin(
-    String integration, String identity, String name, String summary, String link, Instant since) {}
+    String integration,
+    String identity,
+    String name,
+    String summary,
+    String link,
+    Instant since,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean proposed) {
+  /** Of a run that proposes nothing. */
+  public AlertOrigin(
+      String integration,
+      String identity,
+      String name,
+      String summary,
+      String link,
+      Instant since) {
+    this(integration, identity, name, summary, link, since, false);
+  }
+}

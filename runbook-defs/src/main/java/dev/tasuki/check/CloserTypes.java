@@ -32,15 +32,21 @@ final class CloserTypes {
   static final Structure ALERT =
       structure(
           "the alert",
-          Map.of(
-              "status", TEXT,
-              "identity", TEXT,
-              "fingerprint", TEXT,
-              "startsAt", TEXT,
-              "name", TEXT,
-              "labels", TEXTS,
-              "annotations", TEXTS,
-              "link", TEXT));
+          Map.ofEntries(
+              Map.entry("status", TEXT),
+              Map.entry("identity", TEXT),
+              Map.entry("fingerprint", TEXT),
+              Map.entry("startsAt", TEXT),
+              Map.entry("name", TEXT),
+              Map.entry("link", TEXT),
+              Map.entry("source", TEXT),
+              Map.entry("severity", TEXT),
+              Map.entry("account", TEXT),
+              Map.entry("region", TEXT),
+              Map.entry("cluster", TEXT),
+              Map.entry("resources", new ValueType.Listing(TEXT)),
+              Map.entry("labels", TEXTS),
+              Map.entry("annotations", TEXTS)));
 
   /** An object of which only these fields are surely there. */
   static final Structure CUSTOM =

@@ -23,7 +23,7 @@ public record Trigger(
     TriggerStart start,
     Optional<Schedule> schedule,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean otherwise) {
-  /** The one source that the starter listens to. */
+  /** The source of an alert in a test that names none. */
   public static final String SERVED = "alertmanager";
 
   public Trigger {
@@ -32,6 +32,6 @@ public record Trigger(
 
   /** Whether anything listens to its source, so that it can start something. */
   public boolean served() {
-    return source.equals(SERVED);
+    return !source.equals("schedule");
   }
 }

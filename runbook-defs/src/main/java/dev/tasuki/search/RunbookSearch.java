@@ -152,7 +152,8 @@ public final class RunbookSearch {
   }
 
   private static Holding holding(Trigger trigger, String name) {
-    Bindings alert = Bindings.of(Map.of("alert", Map.of("labels", Map.of("alertname", name))));
+    Bindings alert =
+        Bindings.of(Map.of("alert", Map.of("name", name, "labels", Map.of("alertname", name))));
     try {
       return Expressions.test(trigger.when(), alert) ? Holding.YES : Holding.NO;
     } catch (RunbookException needsMoreThanTheName) {

@@ -1,6 +1,9 @@
 package dev.tasuki.trial;
 
 import dev.tasuki.definition.Trigger;
+import dev.tasuki.json.Json;
+import dev.tasuki.trigger.AlertPlace;
+import dev.tasuki.trigger.AlertSeverity;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Entry;
@@ -16,20 +19,40 @@ import java.util.TreeMap;
  * @param source such as {@code alertmanager}
  */
 public record TrialAlert(
-    String source, SortedMap<String, String> labels, SortedMap<String, String> annotations) {
+    String source,
+    SortedMap<String, String> labels,
+    SortedMap<String, String> annotations,
+    AlertSeverity severity,
+    AlertPlace place,
+    SortedMap<String, Object> detail) {
   private static final String NAME = "alertname";
 
   public TrialAlert {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+    detail = Collections.unmodifiableSortedMap(new TreeMap<>(detail));
   }
 
-  static TrialAlert read(MappingReader reader) {
+  /** Reads one; what is wrong goes to the problems of the reader. */
+  public static TrialAlert read(MappingReader reader) {
+    SortedMap<String, Object> detail = new TreeMap<>();
+    reader
+        .entries("detail")
+        .forEach(entry -> detail.put(entry.name(), YamlNode.toJson(entry.value())));
     SortedMap<String, String> labels = texts(reader, "labels");
     reader.text("name").ifPresent(name -> labels.put(NAME, name));
     TrialAlert alert =
         new TrialAlert(
-            reader.text("source").orElse(Trigger.SERVED), labels, texts(reader, "annotations"));
+            reader.text("source").orElse(Trigger.SERVED),
+            labels,
+            texts(reader, "annotations"),
+            AlertSeverity.of(reader.text("severity").orElse(labels.getOrDefault("severity", ""))),
+            new AlertPlace(
+                reader.text("account").orElse(""),
+                reader.text("region").orElse(""),
+                reader.text("cluster").orElse(labels.getOrDefault("cluster", "")),
+                reader.texts("resources").stream().map(Scalar::text).toList()),
+            detail);
     reader.done();
     return alert;
   }
@@ -60,6 +83,10 @@ public record TrialAlert(
     seen.put("labels", labels);
     seen.put("annotations", annotations);
     seen.put("link", "");
+    seen.put("source", source);
+    seen.put("severity", severity.word());
+    seen.putAll(Json.tree(place));
+    seen.put("detail", detail);
     return seen;
   }
 }

@@ -94,10 +94,26 @@ final class TrialSchema {
                 "An alert that the triggers are asked about; nothing is run.",
                 List.of(),
                 schema(
-                    "name", text("Its name, the label alertname."),
-                    "source", word("Where it comes from.", Keywords.SOURCES),
-                    "labels", schema("description", "Its labels.", "type", TREE),
-                    "annotations", schema("description", "Its annotations.", "type", TREE))));
+                    "name",
+                    text("Its name, the label alertname."),
+                    "source",
+                    word("Where it comes from.", Keywords.SOURCES),
+                    "severity",
+                    text("critical, high, medium, low or info."),
+                    "account",
+                    text("The id of its AWS account."),
+                    "region",
+                    text("Its AWS region."),
+                    "cluster",
+                    text("The ARN or name of its cluster."),
+                    "resources",
+                    list("What it is about.", text("An ARN or id.")),
+                    "detail",
+                    schema("description", "The source's own fields.", "type", TREE),
+                    "labels",
+                    schema("description", "Its labels.", "type", TREE),
+                    "annotations",
+                    schema("description", "Its annotations.", "type", TREE))));
   }
 
   private static Map<String, Object> expect() {

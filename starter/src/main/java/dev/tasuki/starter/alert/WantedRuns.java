@@ -129,7 +129,7 @@ public final class WantedRuns {
             asker(integration),
             mode,
             reason(proposed, command, fitted.ignored()),
-            Optional.of(origin(integration, alert)),
+            Optional.of(origin(integration, alert, proposed)),
             List.of(
                 "alert",
                 integration.name(),
@@ -174,14 +174,15 @@ public final class WantedRuns {
     return Bounded.line(String.join(" ", parts), LONGEST_REASON);
   }
 
-  private static AlertOrigin origin(Integration integration, Alert alert) {
+  private static AlertOrigin origin(Integration integration, Alert alert, boolean proposed) {
     return new AlertOrigin(
         integration.name(),
         alert.identity(),
         alert.name(),
         alert.summary(),
         alert.link().length() > LONGEST_LINK ? "" : alert.link(),
-        alert.since());
+        alert.since(),
+        proposed);
   }
 
   private static Person asker(Integration integration) {
