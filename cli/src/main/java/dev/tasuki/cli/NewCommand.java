@@ -1,10 +1,15 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.format.Starter;
+import dev.tasuki.library.ShippedFiles;
+import dev.tasuki.problem.NearestName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -12,8 +17,17 @@ import picocli.CommandLine.Parameters;
 /** {@code tasuki new}. */
 @Command(name = "new", description = "Begins a runbook: writes ID.yaml, which checks already.")
 final class NewCommand extends TerminalCommand {
-  @Parameters(paramLabel = "ID", description = "The runbook's id, such as node-replace.")
-  String id = "";
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The runbook's id; with --from, that of the shipped one if left out.")
+  Optional<String> named = Optional.empty();
+
+  @Option(
+      names = "--from",
+      paramLabel = "RUNBOOK",
+      description = "Copies this shipped runbook, with its tests and Japanese texts.")
+  Optional<String> from = Optional.empty();
 
   @Option(
       names = "--folder",
@@ -23,16 +37,39 @@ final class NewCommand extends TerminalCommand {
 
   @Override
   ExitCode execute() throws IOException {
+    String id = named.or(() -> from).orElse("");
     if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
       throw new CliException(ExitCode.WRONG_USAGE, text("new.id", id));
     }
-    Path file = folder.resolve(id + ".yaml");
-    if (Files.exists(file)) {
-      throw new CliException(ExitCode.NO, text("new.exists", file));
+    Map<String, String> files =
+        from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", Starter.runbook(id));
+    for (String name : files.keySet()) {
+      if (Files.exists(folder.resolve(name))) {
+        throw new CliException(ExitCode.NO, text("new.exists", folder.resolve(name)));
+      }
     }
     Files.createDirectories(folder.toAbsolutePath());
-    Files.writeString(file, Starter.runbook(id), StandardOpenOption.CREATE_NEW);
-    terminal().print(text("new.done", file) + "\n");
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(
+          folder.resolve(file.getKey()), file.getValue(), StandardOpenOption.CREATE_NEW);
+    }
+    terminal().print(text("new.done", folder.resolve(id + ".yaml")) + "\n");
+    from.ifPresent(
+        shipped ->
+            terminal()
+                .print(text(shipped.equals(id) ? "new.hides" : "new.beside", shipped) + "\n"));
     return ExitCode.DONE;
+  }
+
+  private Map<String, String> copy(String shipped, String id) {
+    Set<String> known = ShippedFiles.folders().keySet();
+    if (!known.contains(shipped)) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE,
+          NearestName.of(shipped, known)
+              .map(near -> text("runbook.near", shipped, near))
+              .orElseGet(() -> text("runbook.unknown", shipped)));
+    }
+    return ShippedFiles.copy(shipped, id);
   }
 }

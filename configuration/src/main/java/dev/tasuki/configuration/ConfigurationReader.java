@@ -100,6 +100,8 @@ public final class ConfigurationReader {
             in.section("temporal", ConfigurationReader::temporal),
             in.section("links", links -> links(links, starter)),
             bundled ? List.of() : in.values("runbooks", ValueForms::path),
+            Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
+                .filter(_ -> in.has("shipped")),
             clusters,
             accounts,
             in.section("people", PeopleReader::people),

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * {@code tasuki.yml}, read and checked. Secrets are still references.
  *
- * @param runbooks folders, absolute, in order; the shipped library is always behind them
+ * @param runbooks folders, absolute, in order; the shipped library is behind them
+ * @param shipped the shipped runbooks and categories that can be started; absent: all
  * @param bundle file, absolute, of the reviewed bundle that stands in the place of folders
  * @param pagerApi base URL of PagerDuty's events, without slash at its end
  * @param evidence folder, absolute, of the payload store, one for starter and workers; absent:
@@ -34,6 +35,7 @@ public record TasukiConfiguration(
     Temporal temporal,
     Links links,
     List<Path> runbooks,
+    Optional<List<String>> shipped,
     SortedMap<String, Cluster> clusters,
     SortedMap<String, Account> accounts,
     People people,

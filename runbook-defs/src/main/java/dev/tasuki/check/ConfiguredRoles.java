@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 record ConfiguredRoles(TasukiConfiguration configuration) implements Roles {
   private static final String OWNER = "@owner";
-  private static final String SHIPPED = "shipped:";
+  static final String SHIPPED = "shipped:";
 
   @Override
   public Optional<String> behind(String group, String file) {

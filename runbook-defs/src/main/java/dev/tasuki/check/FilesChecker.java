@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Checks many files that use one another, all problems of all of them at once. */
 public final class FilesChecker {
@@ -48,6 +49,10 @@ public final class FilesChecker {
   /** A file that has been read. */
   private record Read(
       SourceText source, int layer, Optional<ParsedFile> parsed, List<Problem> problems) {
+    boolean shipped() {
+      return layer > 0 && source.file().startsWith(ConfiguredRoles.SHIPPED);
+    }
+
     Optional<ParsedRunbook> body() {
       return parsed.isPresent() && parsed.get() instanceof ParsedFile.Body body
           ? Optional.of(body.parsed())
@@ -95,10 +100,16 @@ public final class FilesChecker {
     Roles roles = configuration.<Roles>map(ConfiguredRoles::new).orElse(Roles.AS_WRITTEN);
     Linker linker = Linker.of(bodies, catalogue, roles, problems);
     read.forEach(file -> problems.addAll(file.problems()));
+    Set<String> own =
+        read.stream()
+            .filter(file -> !file.shipped())
+            .flatMap(file -> file.body().stream())
+            .map(body -> body.definition().id())
+            .collect(Collectors.toSet());
     List<Judged> judged =
         read.parallelStream()
             .filter(file -> file.body().isPresent())
-            .map(file -> judge(file, linker, catalogue, configuration))
+            .map(file -> judge(file, own, linker, catalogue, configuration))
             .toList();
     Set<String> seenAlone = new HashSet<>();
     judged.stream()
@@ -163,11 +174,23 @@ public final class FilesChecker {
   }
 
   private static Judged judge(
-      Read file, Linker linker, Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
+      Read file,
+      Set<String> own,
+      Linker linker,
+      Catalogue catalogue,
+      Optional<TasukiConfiguration> configuration) {
     Problems problems = new Problems();
     problems.addAll(file.problems());
     Linked linked = linker.link(file.body().orElseThrow(), problems);
-    RunbookChecker.check(linked, catalogue, configuration, problems);
+    // The build has checked the shipped files, but not with a user's file in place of one of them.
+    if (!file.shipped()
+        || (!linked.hidden() && linked.uses().stream().anyMatch(use -> own.contains(use.id())))) {
+      RunbookChecker.check(linked, catalogue, problems);
+    }
+    if (linked.kind() == FileKind.RUNBOOK && !(file.shipped() && linked.hidden())) {
+      configuration.ifPresent(
+          known -> RunbookChecker.checkPeople(linked, catalogue, known, problems));
+    }
     return new Judged(file.source(), linked, problems.sorted());
   }
 

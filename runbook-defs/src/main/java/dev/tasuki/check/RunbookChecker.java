@@ -79,28 +79,21 @@ public final class RunbookChecker {
     return new Outcome(checked.runbooks().values().stream().findFirst(), checked.problems());
   }
 
-  /**
-   * Adds all that is wrong with the meaning of a file, whatever it is.
-   *
-   * @param configuration under whose policy gates are looked at, if it is known
-   */
-  static void check(
-      Linked linked,
-      Catalogue catalogue,
-      Optional<TasukiConfiguration> configuration,
-      Problems problems) {
+  /** Adds all that is wrong with the meaning of a file, whatever it is. */
+  static void check(Linked linked, Catalogue catalogue, Problems problems) {
     Subject subject = new Subject(linked, catalogue, problems);
     for (Applied applied : RULES) {
       if (applied.alone() || linked.kind() == FileKind.RUNBOOK) {
         applied.rule().check(subject);
       }
     }
-    if (linked.kind() == FileKind.RUNBOOK) {
-      configuration.ifPresent(
-          known -> {
-            new GatesPassable(known).check(subject);
-            new FormsAnswerable(known).check(subject);
-          });
-    }
+  }
+
+  /** Adds the gates and forms of a runbook that nobody can answer under this configuration. */
+  static void checkPeople(
+      Linked linked, Catalogue catalogue, TasukiConfiguration configuration, Problems problems) {
+    Subject subject = new Subject(linked, catalogue, problems);
+    new GatesPassable(configuration).check(subject);
+    new FormsAnswerable(configuration).check(subject);
   }
 }

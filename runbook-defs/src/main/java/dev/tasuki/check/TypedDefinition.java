@@ -40,6 +40,8 @@ final class TypedDefinition {
   /** Output types of children by id; there while they are worked out, without fields. */
   private final Map<String, SortedMap<String, ValueType>> children;
 
+  private boolean learned;
+
   private TypedDefinition(
       Outline outline,
       List<Parameter> parameters,
@@ -58,8 +60,6 @@ final class TypedDefinition {
     this.children = children;
     this.scopes = new StepScopes(this);
     this.closerTypes = new CloserTypes(this);
-    // In the order of the file, so that no type has to be found through a long chain of others.
-    outline.spots().forEach(scopes.outputs()::learn);
   }
 
   static TypedDefinition of(
@@ -108,7 +108,13 @@ final class TypedDefinition {
     return others;
   }
 
+  /** Compiles expressions when it is first called: who needs only risks does not pay for it. */
   StepScopes scopes() {
+    if (!learned) {
+      learned = true;
+      // In the order of the file, so that no type has to be found through a long chain of others.
+      outline.spots().forEach(scopes.outputs()::learn);
+    }
     return scopes;
   }
 
@@ -188,7 +194,7 @@ final class TypedDefinition {
     SortedMap<String, ValueType> found = new TreeMap<>();
     TypedDefinition program = of(child, Collections.emptySortedSet(), catalogue, others, children);
     program
-        .scopes
+        .scopes()
         .outputs()
         .whole(child.outputs())
         .fields()

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  *
  * @param id kebab-case; also the Temporal workflow type
  * @param owner group that answers for it, with {@code @}
+ * @param symptoms what people see, in their words; the search reads them
  * @param maxDuration running time without waits, people and holds
  * @param cover locks, guards and {@code finally} of the whole body; it has no gate and no target
  * @param premise guards that say what must still be true for the run to be worth anything; read
@@ -28,6 +29,7 @@ public record RunbookDefinition(
     String category,
     String owner,
     Optional<String> summary,
+    List<String> symptoms,
     TargetKind target,
     Duration maxDuration,
     List<Parameter> parameters,
@@ -37,6 +39,7 @@ public record RunbookDefinition(
     SortedMap<String, Expression> outputs,
     List<Phase> body) {
   public RunbookDefinition {
+    symptoms = List.copyOf(symptoms);
     parameters = List.copyOf(parameters);
     triggers = List.copyOf(triggers);
     premise = List.copyOf(premise);
@@ -52,6 +55,7 @@ public record RunbookDefinition(
         category,
         owner,
         summary,
+        symptoms,
         target,
         maxDuration,
         parameters,
@@ -82,6 +86,7 @@ public record RunbookDefinition(
         category,
         owner,
         summary,
+        List.of(),
         target,
         maxDuration,
         parameters,

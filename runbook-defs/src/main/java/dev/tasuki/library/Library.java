@@ -18,9 +18,7 @@ import dev.tasuki.trial.TrialParser;
 import dev.tasuki.yaml.SourceText;
 import dev.tasuki.yaml.SourceTexts;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +27,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +40,6 @@ import java.util.stream.Stream;
  * a file with errors is left out, and its problems are kept.
  */
 public final class Library {
-  private static final String SHIPPED = "shipped:";
   private static final String TEST = ".test.yaml";
   private static final int DEEPEST = 5;
 
@@ -111,13 +110,27 @@ public final class Library {
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration,
       Optional<BundleOrigin> bundle) {
-    List<SourceText> shipped = shipped();
+    Set<String> chosen =
+        configuration
+            .flatMap(TasukiConfiguration::shipped)
+            .<Set<String>>map(names -> ShippedFiles.chosen(names, problems))
+            .orElseGet(() -> ShippedFiles.folders().keySet());
+    List<SourceText> shipped = ShippedFiles.needed(chosen, own);
+    Set<String> unwanted =
+        ShippedFiles.folders().keySet().stream()
+            .filter(id -> !chosen.contains(id))
+            .map(id -> ShippedFiles.PLACE + id + ".yaml")
+            .collect(Collectors.toSet());
     FilesChecker.Checked checked =
         FilesChecker.check(List.of(own, shipped), catalogue, configuration);
-    problems.addAll(checked.problems());
+    checked.problems().stream()
+        .filter(problem -> !unwanted.contains(problem.place().file()))
+        .forEach(problems::add);
+    SortedMap<String, CheckedRunbook> runbooks = new TreeMap<>(checked.runbooks());
+    runbooks.values().removeIf(runbook -> unwanted.contains(runbook.source().file()));
     List<SourceText> all = new ArrayList<>(own);
     all.addAll(shipped);
-    return new Library(checked.runbooks(), problems.sorted(), new SourceTexts(all), bundle);
+    return new Library(runbooks, problems.sorted(), new SourceTexts(all), bundle);
   }
 
   /**
@@ -137,8 +150,22 @@ public final class Library {
         read(folders, new Problems()).stream()
             .filter(file -> !names.contains(file.file()))
             .toList();
-    FilesChecker.Checked checked =
-        FilesChecker.check(List.of(files, others, shipped()), catalogue, configuration);
+    List<SourceText> needed =
+        ShippedFiles.needed(List.of(), Stream.concat(files.stream(), others.stream()).toList());
+    List<Problem> found =
+        problemsOf(
+            files, FilesChecker.check(List.of(files, others, needed), catalogue, configuration));
+    // The nearest name to an unknown one may be that of any shipped file.
+    return found.stream().noneMatch(problem -> problem.code() == RunbookError.FILE_UNKNOWN)
+        ? found
+        : problemsOf(
+            files,
+            FilesChecker.check(
+                List.of(files, others, ShippedFiles.all()), catalogue, configuration));
+  }
+
+  private static List<Problem> problemsOf(List<SourceText> files, FilesChecker.Checked checked) {
+    Set<String> names = files.stream().map(SourceText::file).collect(Collectors.toSet());
     Problems problems = new Problems();
     checked.problems().stream()
         .filter(problem -> names.contains(problem.place().file()))
@@ -164,7 +191,7 @@ public final class Library {
   public static Optional<CheckedRunbook> runbook(
       SourceText source, List<Path> folders, Catalogue catalogue) {
     return FilesChecker.check(
-            List.of(List.of(source), read(folders, new Problems()), shipped()), catalogue)
+            List.of(List.of(source), read(folders, new Problems()), ShippedFiles.all()), catalogue)
         .runbooks()
         .values()
         .stream()
@@ -237,37 +264,11 @@ public final class Library {
 
   /** Whether a file of this name is one that Tasuki ships. */
   public static boolean isShipped(String file) {
-    return file.startsWith(SHIPPED);
-  }
-
-  /** The files that Tasuki ships, under names that begin with {@code shipped:}. */
-  private static List<SourceText> shipped() {
-    return shipped(name -> !name.endsWith(TEST));
+    return file.startsWith(ShippedFiles.PLACE);
   }
 
   public static List<SourceText> shippedTests() {
-    return shipped(name -> name.endsWith(TEST));
-  }
-
-  private static List<SourceText> shipped(Predicate<String> wanted) {
-    return resource("index")
-        .lines()
-        .filter(line -> !line.isBlank())
-        .filter(wanted)
-        .map(
-            name -> new SourceText(SHIPPED + name.substring(name.indexOf('/') + 1), resource(name)))
-        .toList();
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = Library.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("the shipped library has no file " + name);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ShippedFiles.tests();
   }
 
   /** The bundle that all but the shipped ones come from; absent where they come from folders. */

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param guards all that it, or a runbook that it names, uses, by id
  * @param runbooks all that it runs or proposes, and what these name, by id
  * @param hidden whether another file of the same id is found instead of this one
- * @param uses ids of the blocks, runbooks and guards that it names itself, or a block in it does
+ * @param uses ids of the blocks, runbooks and guards that it runs itself, or a block in it does
  */
 public record Linked(
     ParsedRunbook parsed,

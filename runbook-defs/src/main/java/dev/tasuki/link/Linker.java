@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Brings files together. Thread-safe once made. */
 public final class Linker {
@@ -78,9 +79,9 @@ public final class Linker {
     NavigableSet<Linked.Use> uses = new TreeSet<>(own.blocks());
     NavigableMap<String, ParsedRunbook> guards = new TreeMap<>();
     NavigableMap<String, ParsedRunbook> runbooks = new TreeMap<>();
-    new Names(own.parsed(), Optional.of(problems)).all().forEach(uses::add);
-    Deque<Linked.Use> open = new ArrayDeque<>();
-    open.addAll(uses);
+    Names names = new Names(own.parsed(), Optional.of(problems));
+    Deque<Linked.Use> open = new ArrayDeque<>(names.all());
+    uses.addAll(names.found);
     while (!open.isEmpty()) {
       Linked.Use use = open.removeFirst();
       switch (use.kind()) {
@@ -118,6 +119,9 @@ public final class Linker {
     private final Optional<Problems> problems;
     private final List<Linked.Use> found = new ArrayList<>();
 
+    /** Only offered to people at the end: a run does not need them. */
+    private final List<Linked.Use> proposed = new ArrayList<>();
+
     Names(ParsedRunbook parsed, Optional<Problems> problems) {
       this.parsed = parsed;
       this.problems = problems;
@@ -136,7 +140,7 @@ public final class Linker {
           finish.next().ifPresent(next -> next(finish, next.text()));
         }
       }
-      return found;
+      return Stream.concat(found.stream(), proposed.stream()).toList();
     }
 
     private void guards(List<GuardUse> guards) {
@@ -167,7 +171,7 @@ public final class Linker {
         return;
       }
       if (directory.runnable(id).filter(file -> file.kind() == FileKind.RUNBOOK).isPresent()) {
-        found.add(new Linked.Use(FileKind.RUNBOOK, id));
+        proposed.add(new Linked.Use(FileKind.RUNBOOK, id));
         return;
       }
       missing(

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The texts that people read of runbooks, blocks and guards, each under its key: {@code title},
@@ -98,6 +99,9 @@ public final class Translation {
           d.category(),
           d.owner(),
           d.summary().map(summary -> text("summary", summary)),
+          IntStream.range(0, d.symptoms().size())
+              .mapToObj(i -> text("symptoms." + (i + 1), d.symptoms().get(i)))
+              .toList(),
           d.target(),
           d.maxDuration(),
           d.parameters().stream()

@@ -71,6 +71,7 @@ final class TypedInputs extends Rewriting {
             before.category(),
             before.owner(),
             before.summary(),
+            before.symptoms(),
             before.target(),
             before.maxDuration(),
             before.parameters(),

@@ -46,6 +46,7 @@ final class RunbookParser {
     String category = top.requireText("category").orElse("");
     String owner = owner();
     Optional<String> summary = top.text("summary");
+    List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
     TargetKind target =
         top.require("target")
             .flatMap(value -> top.word("target", Keywords.TARGETS))
@@ -69,6 +70,7 @@ final class RunbookParser {
             category,
             owner,
             summary,
+            symptoms,
             target,
             maxDuration,
             parameters,

@@ -48,6 +48,7 @@ public final class RunbookSearch {
 
   private enum Section {
     TITLE(3, "its name or title has %s"),
+    SYMPTOMS(3, "one of its symptoms has %s"),
     TRIGGERS(2, "its trigger has %s"),
     SUMMARY(1, "its summary or category has %s");
 
@@ -177,7 +178,11 @@ public final class RunbookSearch {
     Map<String, Section> stems = new HashMap<>();
     SearchText.words(summary).keySet().forEach(stem -> stems.put(stem, Section.SUMMARY));
     SearchText.words(quoted).keySet().forEach(stem -> stems.put(stem, Section.TRIGGERS));
+    String symptoms =
+        String.join("\n", written.symptoms()) + "\n" + String.join("\n", japanese.symptoms());
+    SearchText.words(symptoms).keySet().forEach(stem -> stems.put(stem, Section.SYMPTOMS));
     SearchText.words(title).keySet().forEach(stem -> stems.put(stem, Section.TITLE));
-    return new Indexed(runbook, SearchText.of(String.join("\n", title, summary, triggers)), stems);
+    return new Indexed(
+        runbook, SearchText.of(String.join("\n", title, summary, symptoms, triggers)), stems);
   }
 }

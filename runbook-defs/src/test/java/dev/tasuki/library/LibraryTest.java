@@ -33,7 +33,7 @@ final class LibraryTest {
   @Test
   void whatIsShippedHasNoProblems() {
     assertThat(ProblemRenderer.text(SHIPPED.problems(), SHIPPED.sources())).isEmpty();
-    assertThat(SHIPPED.runbooks()).containsOnlyKeys("node-replace");
+    assertThat(SHIPPED.runbooks()).containsOnlyKeys(ShippedFiles.folders().keySet());
   }
 
   @Test

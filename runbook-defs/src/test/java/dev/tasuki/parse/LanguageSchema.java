@@ -74,6 +74,7 @@ final class LanguageSchema {
     keys.put("category", text("A word to find it by, such as node."));
     keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
     keys.put("summary", text("What it is for, in a sentence or two."));
+    keys.put("symptoms", list("What people see; the search reads it.", text("A short phrase.")));
     keys.put("target", word("The kind of place a run has.", Keywords.TARGETS.keySet()));
     keys.put(
         "max-duration",

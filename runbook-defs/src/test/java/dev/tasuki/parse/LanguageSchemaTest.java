@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LanguageSchemaTest {
   private static final Path PAGE = Path.of("..", "docs", "runbook.schema.json");
   private static final Path FIXTURES = Path.of("src", "test", "resources");
-  private static final Path LIBRARY =
-      Path.of("src", "main", "resources", "dev", "tasuki", "library");
+  private static final Path LIBRARY = Path.of("library");
   private static final String TEXT = LanguageSchema.write(StandardCatalogue.get());
   private static final Schema SCHEMA =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(TEXT);

@@ -1,0 +1,133 @@
+package dev.tasuki.library;
+
+import dev.tasuki.problem.NearestName;
+import dev.tasuki.problem.Place;
+import dev.tasuki.problem.Problems;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.yaml.SourceText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The files of {@code runbook-defs/library}, which its {@code index} lists. */
+public final class ShippedFiles {
+  static final String PLACE = "shipped:";
+  private static final String SHARED = "shared";
+  private static final List<Listed> INDEX =
+      resource("index").lines().filter(line -> !line.isBlank()).distinct().map(Listed::of).toList();
+
+  private ShippedFiles() {}
+
+  /** A file is named after what it defines, translates or tests. */
+  private record Listed(String folder, String id, String ending) {
+    static Listed of(String path) {
+      int slash = path.indexOf('/');
+      int dot = path.indexOf('.');
+      return new Listed(
+          path.substring(0, slash), path.substring(slash + 1, dot), path.substring(dot));
+    }
+
+    boolean test() {
+      return ending.equals(".test.yaml");
+    }
+
+    SourceText read() {
+      return new SourceText(PLACE + id + ending, resource(folder + "/" + id + ending));
+    }
+  }
+
+  /** The folder of each runbook, by its id. */
+  public static SortedMap<String, String> folders() {
+    SortedMap<String, String> folders = new TreeMap<>();
+    INDEX.stream()
+        .filter(file -> !file.folder().equals(SHARED))
+        .forEach(file -> folders.put(file.id(), file.folder()));
+    return folders;
+  }
+
+  /** A runbook, its translation and its tests under another id: file name → content. */
+  public static SortedMap<String, String> copy(String shipped, String id) {
+    SortedMap<String, String> files = new TreeMap<>();
+    for (Listed file : INDEX) {
+      if (file.id().equals(shipped)) {
+        files.put(
+            id + file.ending(),
+            file.read().content().replaceFirst("(?m)^(runbook|test): " + shipped, "$1: " + id));
+      }
+    }
+    return files;
+  }
+
+  /** All but tests. */
+  static List<SourceText> all() {
+    return INDEX.stream().filter(file -> !file.test()).map(Listed::read).toList();
+  }
+
+  static List<SourceText> tests() {
+    return INDEX.stream().filter(Listed::test).map(Listed::read).toList();
+  }
+
+  /** The ids of the runbooks that these names of runbooks and folders mean. */
+  static SortedSet<String> chosen(List<String> names, Problems problems) {
+    SortedMap<String, String> folders = folders();
+    SortedSet<String> known = new TreeSet<>(folders.keySet());
+    known.addAll(folders.values());
+    for (String name : names) {
+      if (!known.contains(name)) {
+        problems.error(
+            RunbookError.FILE_UNKNOWN,
+            Place.ofFile("shipped[" + name + "]"),
+            "\"shipped\" in tasuki.yml names \"%s\", which is no shipped runbook or category"
+                .formatted(name),
+            NearestName.hint(name, known, "ids")
+                .orElse("see the names in docs/runbooks/README.md"));
+      }
+    }
+    folders
+        .entrySet()
+        .removeIf(one -> !names.contains(one.getKey()) && !names.contains(one.getValue()));
+    return new TreeSet<>(folders.keySet());
+  }
+
+  /**
+   * The files of these ids, and all that they or the user's files may use. An id counts wherever it
+   * stands in a text, so that nothing has to be parsed to find them.
+   */
+  static List<SourceText> needed(Collection<String> ids, List<SourceText> own) {
+    Deque<String> texts = new ArrayDeque<>(ids);
+    own.forEach(file -> texts.add(file.file() + "\n" + file.content()));
+    List<Listed> left = new ArrayList<>(INDEX.stream().filter(file -> !file.test()).toList());
+    List<SourceText> needed = new ArrayList<>();
+    while (!texts.isEmpty()) {
+      String text = texts.removeFirst();
+      List<Listed> named = left.stream().filter(file -> text.contains(file.id())).toList();
+      left.removeAll(named);
+      for (Listed file : named) {
+        needed.add(file.read());
+        texts.add(needed.getLast().content());
+      }
+    }
+    return needed;
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = ShippedFiles.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException("the shipped library has no file " + name);
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
