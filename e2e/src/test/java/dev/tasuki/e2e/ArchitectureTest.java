@@ -41,6 +41,7 @@ final class ArchitectureTest {
     "dev.tasuki.given..",
     "dev.tasuki.iam..",
     "dev.tasuki.installation..",
+    "dev.tasuki.journal",
     "dev.tasuki.json..",
     "dev.tasuki.library..",
     "dev.tasuki.link..",

@@ -1,0 +1,56 @@
+package dev.tasuki.journal;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Appends to the journal. Thread-safe. Entries are stored in the order of the calls, and one whose
+ * id was stored recently, by any process, is not stored again.
+ */
+public interface Journal extends AutoCloseable {
+  /** Where tasuki.yml configures none. */
+  Journal NONE =
+      new Journal() {
+        @Override
+        public void append(List<JournalEntry> entries) {}
+
+        @Override
+        public CompletableFuture<Void> report(JournalEntry entry) {
+          return CompletableFuture.allOf();
+        }
+      };
+
+  /**
+   * For what must not happen without a record: call it first. Blocks for a few seconds at most.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code JOURNAL_UNREACHABLE} if they are not known
+   *     to be stored, unless tasuki.yml says to go on
+   */
+  void append(List<JournalEntry> entries);
+
+  /** As {@link #append(List)}. */
+  default void append(JournalEntry entry) {
+    append(List.of(entry));
+  }
+
+  /**
+   * For what has happened already. Never blocks: the entry waits in memory while the store is away.
+   *
+   * @return done once it is stored, or at once where tasuki.yml says to go on; failed if too many
+   *     wait
+   */
+  CompletableFuture<Void> report(JournalEntry entry);
+
+  /** Stores a large text once under its digest, before any later entry. */
+  default void attach(String digest, Supplier<String> text) {}
+
+  /** Why nothing can be stored now; empty if all is well. */
+  default Optional<String> trouble() {
+    return Optional.empty();
+  }
+
+  @Override
+  default void close() {}
+}
