@@ -1,0 +1,28 @@
+block: recent-changes
+title: What was changed in AWS lately
+summary: Reads the newest 200 events of CloudTrail, which shows a call some minutes after it was made.
+parameters:
+  resource: { type: string, default: "", description: Name or id of a resource; empty for all }
+  window: { type: duration, default: 2h, min: 1m, max: 90d, description: How far to look back }
+steps:
+  - id: trail
+    title: Changes that CloudTrail recorded
+    action: aws.call
+    with:
+      service: cloudtrail
+      operation: LookupEvents
+      limit: 200
+      params:
+        startTime: ${run.started - params.window}
+        lookupAttributes:                 # CloudTrail takes only one
+          - attributeKey: '${params.resource == "" ? "ReadOnly" : "ResourceName"}'
+            attributeValue: '${params.resource == "" ? "false" : params.resource}'
+    keep:
+      newest: >-
+        chunks(result.events.filter(e, e.readOnly != "true")
+        .map(e, string(e.eventTime) + " " + e.eventName + " (" + e.username + ")"), [10])[?0].orValue([])
+    timeout: 1m
+    on-failure: continue
+outputs:
+  changes: steps.trail.newest.orValue([])   # at most ten, the newest first
+  latest: steps.trail.newest.orValue(["?"])[?0].orValue("-")   # "?": unreadable, "-": none

@@ -1,0 +1,21 @@
+block: recent-rollouts
+title: What was deployed lately
+summary: Finds new revisions of Deployments by their ReplicaSets. A rollback makes none, and is not found.
+parameters:
+  namespace: { type: name, description: Where to look }
+  window: { type: duration, default: 2h, min: 1m, max: 90d, description: How far to look back }
+steps:
+  - id: sets
+    title: New revisions in ${params.namespace}
+    action: kubernetes.list
+    with: { kind: ReplicaSet, namespace: "${params.namespace}", limit: 5000 }
+    keep:
+      sorted: >-
+        sort(result.items.filter(s, s.created > run.started - params.window)
+        .map(s, string(s.created) + " " + s.owner + " #" + string(s.revision)))
+    timeout: 1m
+    on-failure: continue
+  - set: { all: "steps.sets.sorted.orValue([])" }
+outputs:
+  changes: "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10].filter(i, i <= size(vars.all)).map(i, vars.all[size(vars.all) - i])"
+  latest: 'state.sets != "done" ? "?" : size(vars.all) == 0 ? "-" : vars.all[size(vars.all) - 1]'

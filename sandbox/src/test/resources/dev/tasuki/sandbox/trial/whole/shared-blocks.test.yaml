@@ -1,0 +1,51 @@
+test: shared-blocks
+given:
+  target: { name: prod-a }
+  answers: { health: {}, alerts: {}, freeze: {}, trail: {}, sets: {}, nodes-mostly-ready/nodes: {}, no-production-fire/critical: {} }
+  people: [{ at: tell, by: hanako, approve: true }]
+cases:
+  - name: nothing has happened
+    expect: { outcome: done, ran: [tell/say, tell/page], outputs: { around: [], latest: ["-", "-"], rollouts: [] } }
+  - name: the newest change comes first, without reads and old revisions
+    answers:
+      health: { events: [{ eventTypeCode: ISSUE }] }
+      alerts: { names: [Ours] }
+      trail:
+        events:
+          - { eventName: Describe, readOnly: "true" }
+          - { eventName: Revoke, username: jiro, eventTime: "2026-01-05T08:00:00Z" }
+      sets:
+        items:
+          - { owner: a, revision: 2, created: "2026-01-05T08:10:00Z" }
+          - { owner: a, revision: 3, created: "2026-01-05T08:20:00Z" }
+          - { owner: a, revision: 1, created: now-1d }
+    expect:
+      outputs:
+        around: [ISSUE, Ours]
+        latest: [2026-01-05T08:00:00Z Revoke (jiro), "2026-01-05T08:20:00Z a #3"]
+        rollouts: ["2026-01-05T08:20:00Z a #3", "2026-01-05T08:10:00Z a #2"]
+  - name: what is denied stops nothing, and is not taken for no change
+    answers: { health: { error: denied }, trail: { error: denied }, sets: { error: denied }, say: { error: denied } }
+    expect: { outcome: done, ran: [tell/page], outputs: { around: [], latest: ["?", "?"], rollouts: [] } }
+  - name: a drill pages nobody
+    drill: true
+    expect: { ran: [tell/say] }
+  - name: one ill node of four is too many
+    answers: { nodes-mostly-ready/nodes: { items: [{}, { ready: true }, { ready: true }, { ready: true }] } }
+    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    expect: { outcome: aborted, ran: [] }
+  - name: our own alert and that of another cluster do not count
+    answers:
+      no-production-fire/critical: { alerts: [{ name: Ours }, { name: Far, labels: { cluster: prod-b } }] }
+    expect: { outcome: done }
+  - name: another critical alert holds the run
+    answers: { no-production-fire/critical: { alerts: [{ name: Near }] } }
+    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    expect: { outcome: aborted, ran: [] }
+  - name: an Alertmanager that cannot be read is no proof of calm
+    answers: { no-production-fire/critical: { error: denied } }
+    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    expect: { outcome: aborted, ran: [] }
+  - name: without an Alertmanager in tasuki.yml the run goes on
+    answers: { no-production-fire/critical: { error: invalid } }
+    expect: { outcome: done }
