@@ -45,6 +45,8 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
     <protobuf.version>4.35.1</protobuf.version>
+    <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <openapi-generator.version>7.16.0</openapi-generator.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -214,6 +216,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

@@ -45,7 +45,8 @@ public final class ReachableAccounts {
     if (requester.name().startsWith(ALERT)) {
       checkIntegration(requester.name().substring(ALERT.length()), name);
     }
-    Allowances allowances = new Allowances(configuration.policy().may());
+    Allowances allowances = new Allowances(configuration.policy().may(), configuration.api());
+    allowances.checkTarget(requester, name);
     if (!allowances.may(requester, Verb.EXECUTE, runbook, account.environment())) {
       Verb reading = signed.mode() == Mode.DRY_RUN ? Verb.DRY_RUN : Verb.DIAGNOSE;
       allowances.check(requester, changes ? Verb.EXECUTE : reading, runbook, account.environment());

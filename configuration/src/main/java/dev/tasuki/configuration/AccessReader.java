@@ -10,7 +10,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ final class AccessReader {
           "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
           "ARN of a role",
           "write one such as arn:aws:iam::123456789012:role/tasuki-reads");
-  private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
+
   private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
 
   /** As words, since the value of a variable is none of YAML's booleans. */
@@ -172,8 +171,7 @@ final class AccessReader {
 
   /** A token that goes out in the open is everybody's. */
   private static void secure(Binder in, String url) {
-    URI uri = URI.create(url);
-    if (!"https".equals(uri.getScheme()) && !THIS_MACHINE.contains(uri.getHost())) {
+    if (!PrivateUrls.isPrivate(URI.create(url))) {
       in.refuse(
           ENDPOINT,
           "\"endpoint\" is \"%s\", and tokens would go there in the open".formatted(url),

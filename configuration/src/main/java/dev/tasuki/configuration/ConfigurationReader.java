@@ -120,6 +120,8 @@ public final class ConfigurationReader {
                 : Optional.empty(),
             in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
             in.section("storms", StormsReader::storms),
+            in.section("api", ApiReader::api),
+            in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
             SystemsReader.systems(in),
             in.section("probes", ProbesReader::probes));

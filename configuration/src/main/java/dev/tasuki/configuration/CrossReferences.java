@@ -10,7 +10,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Names that one part of the file declares and others use; checked once all is read. */
@@ -24,6 +26,9 @@ final class CrossReferences {
   private final Map<Kind, SortedSet<String>> declared = new EnumMap<>(Kind.class);
   private final List<Use> uses = new ArrayList<>();
 
+  /** Slack user or hash of a token → member or client. */
+  final SortedMap<String, String> owners = new TreeMap<>();
+
   /** What a name stands for. As the form of a value: a name that the file has to declare. */
   enum Kind implements ValueForm<String> {
     CLUSTER("cluster"),
@@ -32,6 +37,7 @@ final class CrossReferences {
     MEMBER("member under people"),
     GROUP("group under people"),
     APPROVER("group under people"),
+    ISSUER("issuer under api"),
     INTEGRATION("integration under alerts");
 
     private final String word;
@@ -64,7 +70,7 @@ final class CrossReferences {
     switch (kind) {
       case CLUSTER, ACCOUNT -> known(Kind.TARGET).add(name);
       case GROUP -> known(Kind.APPROVER).add(name);
-      case TARGET, MEMBER, APPROVER, INTEGRATION -> {}
+      case TARGET, MEMBER, APPROVER, ISSUER, INTEGRATION -> {}
     }
   }
 

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Reads {@code people}: members with their identities, and groups. */
 final class PeopleReader {
@@ -35,9 +34,6 @@ final class PeopleReader {
       ValueForm.time(LocalDate::parse, "date", "write one such as 2027-03-31");
 
   private final Binder people;
-
-  /** Slack user or hash of a token → member. */
-  private final SortedMap<String, String> owners = new TreeMap<>();
 
   private PeopleReader(Binder people) {
     this.people = people;
@@ -79,7 +75,7 @@ final class PeopleReader {
     return new Member(
         name,
         in.value("slack-user", (user, _) -> slackUser(user, name)),
-        in.list("tokens", "a token of " + name, token -> token(name, token)),
+        tokens(name, in),
         in.optional("substitute", PeopleReader::substitute),
         Contact.read(in));
   }
@@ -88,6 +84,11 @@ final class PeopleReader {
     return new Substitute(
         in.required("by", Kind.MEMBER).orElse(""),
         in.required("until", DATE).orElse(LocalDate.MIN));
+  }
+
+  static List<Token> tokens(String holder, Binder in) {
+    return in.list(
+        "tokens", "a token of " + holder, token -> new PeopleReader(in).token(holder, token));
   }
 
   private Token token(String member, Binder in) {
@@ -116,7 +117,7 @@ final class PeopleReader {
   }
 
   private String claim(Scalar identity, String member, String what) {
-    String other = owners.putIfAbsent(identity.text(), member);
+    String other = people.references().owners.putIfAbsent(identity.text(), member);
     if (other != null) {
       people.refuse(
           identity.place(),

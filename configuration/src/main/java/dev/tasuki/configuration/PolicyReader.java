@@ -83,7 +83,13 @@ final class PolicyReader {
         in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)));
   }
 
-  private static Kind kindOf(String who) {
+  private static ValueForm<String> kindOf(String who) {
+    if (who.startsWith("schedule:")) {
+      return ValueForm.matching(
+          "schedule:" + ValueForms.KEBAB_CASE,
+          "name of a schedule",
+          "write schedule: and the id of the runbook");
+    }
     if (who.startsWith(CrossReferences.ALERT)) {
       return Kind.INTEGRATION;
     }

@@ -35,7 +35,7 @@ final class StormsReader {
     return in.value(key, ValueForm.number(6, 1, most, "number for " + key, hint));
   }
 
-  private static Optional<Duration> duration(Binder in, String key, Duration shortest) {
+  static Optional<Duration> duration(Binder in, String key, Duration shortest) {
     Optional<Duration> duration = in.yaml().duration(key);
     if (duration.filter(d -> d.compareTo(shortest) < 0 || d.compareTo(LONGEST) > 0).isPresent()) {
       in.refuse(

@@ -52,6 +52,8 @@ public record TasukiConfiguration(
     Optional<Path> bundle,
     SortedMap<String, Freeze> freezes,
     Storms storms,
+    ApiSettings api,
+    Optional<ReadinessSettings> readiness,
     PodWork pods,
     NamedSystems systems,
     ProbeSettings probes) {

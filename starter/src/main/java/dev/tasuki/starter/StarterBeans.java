@@ -61,7 +61,7 @@ final class StarterBeans {
 
   @Singleton
   Allowances allowances(TasukiConfiguration configuration) {
-    return new Allowances(configuration.policy().may());
+    return new Allowances(configuration.policy().may(), configuration.api());
   }
 
   @Singleton

@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.breaker.BreakersOfTarget;
+import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.NamedSystems;
@@ -306,6 +307,7 @@ final class StarterFixture implements AutoCloseable {
         new TasukiConfiguration.Temporal(temporalAddress, "default"),
         new TasukiConfiguration.Links("http://ui:8233/", "http://starter:8080"),
         List.<Path>of(),
+        Optional.empty(),
         clusters,
         new TreeMap<>(),
         new TasukiConfiguration.People(members, groups),
@@ -333,6 +335,8 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         new TreeMap<>(),
         storms,
+        ApiSettings.NONE,
+        Optional.empty(),
         PodWork.NONE,
         NamedSystems.NONE,
         ProbeSettings.NONE);

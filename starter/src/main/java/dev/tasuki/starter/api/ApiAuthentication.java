@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** Lets nobody to {@code /api} whose bearer token is not a configured person's. */
 @ServerFilter({"/api/**", "/openapi.yml"})
-final class ApiAuthentication {
+public final class ApiAuthentication {
   static final String PERSON = "tasuki.person";
 
   private final Identities identities;
@@ -61,7 +61,7 @@ final class ApiAuthentication {
   }
 
   /** The person that a request was authenticated as. */
-  static Person personOf(HttpRequest<?> request) {
+  public static Person personOf(HttpRequest<?> request) {
     return request
         .getAttribute(PERSON, Person.class)
         .orElseThrow(() -> new IllegalStateException("a route outside /api/ asks for a person"));

@@ -2,6 +2,7 @@ package dev.tasuki.starter.api;
 
 import dev.tasuki.record.Answer;
 import dev.tasuki.starter.run.Breakers;
+import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.storm.Breaker;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -19,15 +20,17 @@ import java.util.List;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class BreakerRoutes {
   private final Breakers breakers;
+  private final RunViewers viewers;
 
-  BreakerRoutes(Breakers breakers) {
+  BreakerRoutes(Breakers breakers, RunViewers viewers) {
+    this.viewers = viewers;
     this.breakers = breakers;
   }
 
   /** The breakers that are open, by target and runbook. */
   @Get
-  List<Breaker> list() {
-    return breakers.list();
+  List<Breaker> list(HttpRequest<?> request) {
+    return viewers.breakers(ApiAuthentication.personOf(request), breakers.list());
   }
 
   /** Lets alerts start a runbook again. */

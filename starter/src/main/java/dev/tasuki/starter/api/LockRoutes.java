@@ -3,6 +3,7 @@ package dev.tasuki.starter.api;
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.record.Answer;
 import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.starter.run.RunViewers;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -19,15 +20,17 @@ import java.util.List;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class LockRoutes {
   private final RunLocks locks;
+  private final RunViewers viewers;
 
-  LockRoutes(RunLocks locks) {
+  LockRoutes(RunLocks locks, RunViewers viewers) {
+    this.viewers = viewers;
     this.locks = locks;
   }
 
   /** The locks that some run has or waits for, by key, at most 100. */
   @Get
-  List<LockSummary> list() {
-    return locks.list();
+  List<LockSummary> list(HttpRequest<?> request) {
+    return viewers.locks(ApiAuthentication.personOf(request), locks.list());
   }
 
   /** Takes a lock from a run that waits for people. */

@@ -8,6 +8,7 @@ import dev.tasuki.run.ReviewView;
 import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.RunFilter;
 import dev.tasuki.starter.run.RunIndex;
+import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -33,8 +34,10 @@ final class RunRoutes {
   private final Runs runs;
   private final Decisions decisions;
   private final Clock clock;
+  private final RunViewers viewers;
 
-  RunRoutes(Runs runs, Decisions decisions, Clock clock) {
+  RunRoutes(Runs runs, Decisions decisions, RunViewers viewers, Clock clock) {
+    this.viewers = viewers;
     this.runs = runs;
     this.decisions = decisions;
     this.clock = clock;
@@ -46,6 +49,7 @@ final class RunRoutes {
    */
   @Get
   HttpResponse<List<RunSummary>> list(
+      HttpRequest<?> request,
       @QueryValue Optional<String> state,
       @QueryValue Optional<String> target,
       @QueryValue Optional<String> person,
@@ -53,7 +57,7 @@ final class RunRoutes {
       @QueryValue Optional<String> until,
       @QueryValue Optional<Integer> page) {
     RunFilter filter = RunFilter.read(state, target, person, since, until, page, clock.instant());
-    RunIndex.Page found = runs.list(filter);
+    RunIndex.Page found = runs.list(ApiAuthentication.personOf(request), filter);
     MutableHttpResponse<List<RunSummary>> answer = HttpResponse.ok(found.runs());
     if (found.more()) {
       answer.header(RunSummary.NEXT_PAGE, Integer.toString(filter.page() + 1));
@@ -80,7 +84,7 @@ final class RunRoutes {
   /** One run; the id whole, or the beginning of its last part. */
   @Get("/{id}")
   RunPage show(HttpRequest<?> request, String id) {
-    return runs.page(ApiAuthentication.personOf(request), runs.find(id));
+    return runs.page(ApiAuthentication.personOf(request), find(request, id));
   }
 
   /** Answers an open gate. */
@@ -88,7 +92,7 @@ final class RunRoutes {
   @Consumes(MediaType.ALL)
   Answer decide(HttpRequest<?> request, String id, @Body byte[] body) {
     return decisions.decide(
-        ApiAuthentication.personOf(request), runs.find(id), RequestBodies.decision(body));
+        ApiAuthentication.personOf(request), find(request, id), RequestBodies.decision(body));
   }
 
   /** Answers an open form. */
@@ -96,7 +100,7 @@ final class RunRoutes {
   @Consumes(MediaType.ALL)
   Answer answer(HttpRequest<?> request, String id, @Body byte[] body) {
     return decisions.answer(
-        ApiAuthentication.personOf(request), runs.find(id), RequestBodies.answer(body));
+        ApiAuthentication.personOf(request), find(request, id), RequestBodies.answer(body));
   }
 
   /** Moves a held run on, or aborts a run. */
@@ -104,13 +108,15 @@ final class RunRoutes {
   @Consumes(MediaType.ALL)
   Answer command(HttpRequest<?> request, String id, @Body byte[] body) {
     return decisions.command(
-        ApiAuthentication.personOf(request), runs.find(id), RequestBodies.command(body));
+        ApiAuthentication.personOf(request), find(request, id), RequestBodies.command(body));
   }
 
   /** What was passed by break-glass, and whether another person has reviewed it. */
   @Get("/{id}/review")
-  ReviewView toReview(String id) {
-    return decisions.toReview(runs.find(id));
+  ReviewView toReview(HttpRequest<?> request, String id) {
+    String run = find(request, id);
+    viewers.check(ApiAuthentication.personOf(request), run);
+    return decisions.toReview(run);
   }
 
   /** A second person's review of it. */
@@ -118,6 +124,10 @@ final class RunRoutes {
   @Consumes(MediaType.ALL)
   Answer review(HttpRequest<?> request, String id, @Body byte[] body) {
     return decisions.review(
-        ApiAuthentication.personOf(request), runs.find(id), RequestBodies.review(body));
+        ApiAuthentication.personOf(request), find(request, id), RequestBodies.review(body));
+  }
+
+  private String find(HttpRequest<?> request, String id) {
+    return runs.find(ApiAuthentication.personOf(request), id);
   }
 }

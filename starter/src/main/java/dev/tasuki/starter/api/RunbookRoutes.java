@@ -2,8 +2,12 @@ package dev.tasuki.starter.api;
 
 import dev.tasuki.api.RunbookSummary;
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.StartableRunbook;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
@@ -19,14 +23,17 @@ import java.util.Optional;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class RunbookRoutes {
   private final Runbooks runbooks;
+  private final Allowances allowances;
 
-  RunbookRoutes(Runbooks runbooks) {
+  RunbookRoutes(Runbooks runbooks, Allowances allowances) {
+    this.allowances = allowances;
     this.runbooks = runbooks;
   }
 
   /** The runbooks that have all of the given words in id, title, summary, category or alerts. */
   @Get
-  List<RunbookSummary> list(@QueryValue Optional<String> words) {
+  List<RunbookSummary> list(HttpRequest<?> request, @QueryValue Optional<String> words) {
+    Person caller = ApiAuthentication.personOf(request);
     List<String> wanted =
         Arrays.stream(words.orElse("").toLowerCase(Locale.ROOT).split("\\s+"))
             .filter(word -> !word.isEmpty())
@@ -34,6 +41,9 @@ final class RunbookRoutes {
     return runbooks.all().stream()
         .filter(runbook -> wanted.stream().allMatch(text(runbook)::contains))
         .map(RunbookRoutes::summary)
+        .filter(
+            one ->
+                !Allowances.isClient(caller) || allowances.mayView(caller, one.id(), Target.none()))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.starter.api;
 
 import dev.tasuki.api.SwitchesAnswer;
 import dev.tasuki.record.Answer;
+import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Switching;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -18,15 +19,17 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class SwitchRoutes {
   private final Switching switching;
+  private final RunViewers viewers;
 
-  SwitchRoutes(Switching switching) {
+  SwitchRoutes(Switching switching, RunViewers viewers) {
+    this.viewers = viewers;
     this.switching = switching;
   }
 
   /** What is paused now. */
   @Get
-  SwitchesAnswer shown() {
-    return switching.shown();
+  SwitchesAnswer shown(HttpRequest<?> request) {
+    return viewers.switches(ApiAuthentication.personOf(request), switching.shown());
   }
 
   /** Pauses or resumes a run, a target or everything. */

@@ -182,7 +182,7 @@ public final class Decisions {
   private Answer send(Person person, String run, DecisionRequest request) {
     checkClick(request.clickId());
     String firstRunId = allowed(person, Verb.DECIDE, run);
-    String digest = wholeDigest(run, request);
+    String digest = wholeDigest(person, run, request);
     DecisionRecord record =
         new DecisionRecord(
             run,
@@ -220,12 +220,14 @@ public final class Decisions {
     return known.firstRunId();
   }
 
-  private String wholeDigest(String run, DecisionRequest request) {
+  private String wholeDigest(Person person, String run, DecisionRequest request) {
     String hex = bare(request.digest());
     if (request.revision() >= 1 && WHOLE.matcher(hex).matches()) {
       return SHA256 + hex;
     }
     RunView view = temporal.view(run);
+    // What follows shows the open question.
+    allowances.checkView(person, view.runbook(), view.target());
     Optional<Question> open =
         view.questions().stream().filter(q -> q.gate().equals(request.gate())).findFirst();
     if (open.isEmpty()) {

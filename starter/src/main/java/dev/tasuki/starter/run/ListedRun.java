@@ -1,6 +1,9 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.api.RunSummary;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.workflow.RunAttributes;
@@ -35,6 +38,14 @@ record ListedRun(WorkflowExecutionMetadata run) {
 
   Optional<String> environment() {
     return said(RunMemo.ENVIRONMENT, RunAttributes.ENVIRONMENT);
+  }
+
+  boolean visibleTo(Person person, Allowances allowances) {
+    return allowances.mayView(
+        person,
+        run.getWorkflowType(),
+        target(),
+        environment().orElseGet(Target.none()::environment));
   }
 
   String target() {

@@ -55,13 +55,14 @@ public final class RunIndex {
     }
   }
 
-  Page list(RunFilter filter) {
+  Page list(RunFilter filter, Predicate<ListedRun> visible) {
     int end = filter.page() * RunFilter.PAGE;
     List<ListedRun> found =
         namespace.ask(
             attributes ->
                 temporal.list(
                     RunQuery.of(attributes).of(filter).text(),
+                    visible,
                     end + SEARCHED,
                     filter::takes,
                     end + 1));
@@ -92,7 +93,7 @@ public final class RunIndex {
     return namespace.missing();
   }
 
-  String find(String idOrPrefix) {
+  String find(String idOrPrefix, Predicate<ListedRun> visible) {
     String text = idOrPrefix.strip();
     if (RunIds.isWhole(text)) {
       return temporal.describe(text).getExecution().getWorkflowId();
@@ -103,7 +104,11 @@ public final class RunIndex {
     List<String> found =
         find(
                 all -> all,
-                run -> RunIds.hashOf(run.id()).filter(hash -> hash.startsWith(text)).isPresent(),
+                run ->
+                    visible.test(run)
+                        && RunIds.hashOf(run.id())
+                            .filter(hash -> hash.startsWith(text))
+                            .isPresent(),
                 SEARCHED)
             .stream()
             .map(ListedRun::id)
@@ -170,12 +175,12 @@ public final class RunIndex {
   }
 
   /** Open runs on a target other than the given one, one line for each. */
-  List<String> openBeside(String id, String target) {
+  List<String> openBeside(String id, String target, Predicate<ListedRun> visible) {
     try {
       String place = RunFilter.quotable(target, "cluster or account");
       return find(
               all -> all.open().on(place),
-              run -> run.target().equals(place) && !run.id().equals(id),
+              run -> run.target().equals(place) && !run.id().equals(id) && visible.test(run),
               LISTED)
           .stream()
           .map(this::line)

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Occasion;
@@ -35,5 +36,10 @@ public record RunStart(
 
   public String id() {
     return RunIds.of(runbook.definition().id(), target.name(), cause);
+  }
+
+  /** Whether chat hears nothing of it: the nightly runs have one message for all of them. */
+  boolean quiet() {
+    return requester.name().equals(ReadinessSettings.REQUESTER);
   }
 }

@@ -35,6 +35,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Starts, finds, lists and shows runs. */
 public final class Runs {
@@ -55,6 +56,7 @@ public final class Runs {
   private final boolean announce;
   private final Locale language;
   private final ResolvedAlerts resolved;
+  private final RunViewers viewers;
 
   public Runs(
       Runbooks runbooks,
@@ -83,6 +85,7 @@ public final class Runs {
     this.clock = clock;
     this.announce = announce;
     this.language = language;
+    this.viewers = new RunViewers(temporal, targets, allowances, audit);
     this.resolved = new ResolvedAlerts(runbooks, targets, temporal);
   }
 
@@ -102,7 +105,7 @@ public final class Runs {
           answer.id(),
           answer.joined(),
           answer.links(),
-          index.openBeside(answer.id(), start.target().name()));
+          index.openBeside(answer.id(), start.target().name(), visibleTo(person)));
     } catch (RunbookException e) {
       audit.refused("start", person.name(), request.runbook(), e);
       throw e;
@@ -121,7 +124,7 @@ public final class Runs {
         start.target(),
         start.runbook().parameters(start.parameters()),
         (runbook, shown) -> gates.of(runbook, start.target(), person.name(), shown),
-        index.openBeside("", start.target().name()));
+        index.openBeside("", start.target().name(), visibleTo(person)));
   }
 
   /**
@@ -159,7 +162,7 @@ public final class Runs {
               return temporal.start(
                   definition.id(),
                   RunOptions.of(definition, record, attributes, language),
-                  new RunInput(signed, pinned, announce, tags));
+                  new RunInput(signed, pinned, announce && !start.quiet(), tags));
             });
     return new StartAnswer(record.workflowId(), !started, links.of(record.workflowId()), List.of());
   }
@@ -185,13 +188,22 @@ public final class Runs {
    * @param idOrPrefix a whole id, or the beginning of its last part, if only one run's begins so
    * @throws RunbookException {@code RUN_UNKNOWN}
    */
-  public String find(String idOrPrefix) {
-    return index.find(idOrPrefix);
+  public String find(Person person, String idOrPrefix) {
+    return index.find(idOrPrefix, visibleTo(person));
   }
 
-  /** A page of runs, the newest first. */
-  public RunIndex.Page list(RunFilter filter) {
-    return index.list(filter);
+  /** A page of the runs that the person may view, the newest first. */
+  public RunIndex.Page list(Person person, RunFilter filter) {
+    return index.list(filter, visibleTo(person));
+  }
+
+  private Predicate<ListedRun> visibleTo(Person person) {
+    return run -> run.visibleTo(person, allowances);
+  }
+
+  /** Whether the person may view the run of this whole id. */
+  public boolean mayView(Person person, String id) {
+    return viewers.mayView(person, id);
   }
 
   /**
@@ -210,6 +222,7 @@ public final class Runs {
    *     Temporal itself knows
    */
   public RunPage page(Person person, String id) {
+    viewers.check(person, id);
     RunView view;
     try {
       view = RunLocks.live(LiveProgress.in(temporal.view(id), temporal.attempts(id)), temporal);
@@ -224,12 +237,7 @@ public final class Runs {
               + ". See that a worker runs, then ask again",
           e);
     }
-    try {
-      allowances.check(person, Verb.VIEW, view.runbook(), view.target().environment());
-    } catch (RunbookException e) {
-      audit.refused("view", person.name(), id, e);
-      throw e;
-    }
+    allowances.checkView(person, view.runbook(), view.target());
     List<String> yours =
         view.questions().stream()
             .filter(question -> mayAnswer(person, view, question))
@@ -268,7 +276,7 @@ public final class Runs {
   }
 
   private RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
-    if (person.groups().isEmpty()) {
+    if (person.groups().isEmpty() && !Allowances.isClient(person)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
           "\""
@@ -282,6 +290,7 @@ public final class Runs {
     Mode mode = mode(request.mode());
     allowances.check(
         person, Verb.ofMode(mode.word()), runbook.definition().id(), target.environment());
+    allowances.checkTarget(person, target.name());
     targets.checkSystems(runbook.pin(), target, mode);
     String reason = Bounded.line(request.reason().orElse(""), REASON);
     String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());

@@ -123,7 +123,7 @@ public final class Switching {
           "name what is to be paused or resumed: one of run, target and everything");
     }
     if (request.run().isPresent()) {
-      String run = index.find(request.run().get());
+      String run = index.find(request.run().get(), one -> one.visibleTo(person, allowances));
       checkRun(person, run, pause);
       return order(SwitchScope.RUN, run, person, request, pause);
     }

@@ -44,6 +44,9 @@ public final class TemporalRuns {
    */
   private static final int AT_ONCE = 1;
 
+  /** Runs that a list passes over, at most, since its reader may not view them. */
+  private static final long HIDDEN = 20_000;
+
   private static final int LANES = 1_024;
   private static final Duration QUEUE = Duration.ofSeconds(30);
 
@@ -105,7 +108,12 @@ public final class TemporalRuns {
    * @param open whether it goes on
    */
   record Known(
-      String firstRunId, String runbook, String environment, Optional<String> mode, boolean open) {}
+      String firstRunId,
+      String runbook,
+      String target,
+      String environment,
+      Optional<String> mode,
+      boolean open) {}
 
   Known known(String id) {
     WorkflowExecutionDescription found = describe(id);
@@ -115,6 +123,7 @@ public final class TemporalRuns {
         // A server that does not say has no execution behind this one that it could tell apart.
         info.getFirstRunId().isEmpty() ? info.getExecution().getRunId() : info.getFirstRunId(),
         info.getType().getName(),
+        listed.target(),
         listed.environment().orElseGet(() -> Target.none().environment()),
         listed.mode(),
         found.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
@@ -139,6 +148,25 @@ public final class TemporalRuns {
   List<ListedRun> list(String query, int searched, Predicate<ListedRun> wanted, int limit) {
     return found(
         query, all -> all.limit(searched).map(ListedRun::new).filter(wanted).limit(limit).toList());
+  }
+
+  /** Likewise among the runs that somebody may view; the others do not count as looked at. */
+  List<ListedRun> list(
+      String query,
+      Predicate<ListedRun> visible,
+      int searched,
+      Predicate<ListedRun> wanted,
+      int limit) {
+    return found(
+        query,
+        all ->
+            all.limit(searched + HIDDEN)
+                .map(ListedRun::new)
+                .filter(visible)
+                .limit(searched)
+                .filter(wanted)
+                .limit(limit)
+                .toList());
   }
 
   private <T> T found(String query, Function<Stream<WorkflowExecutionMetadata>, T> read) {

@@ -51,12 +51,12 @@ final class StarterRunService implements RunService {
 
   @Override
   public RunPage page(Person person, String run) {
-    return runs.page(person, runs.find(run));
+    return runs.page(person, runs.find(person, run));
   }
 
   @Override
   public List<RunSummary> open(Person person) {
-    return runs.list(RunFilter.ALL).runs().stream()
+    return runs.list(person, RunFilter.ALL).runs().stream()
         .filter(run -> run.ended().isEmpty() && !ENDED.contains(run.state()))
         .toList();
   }

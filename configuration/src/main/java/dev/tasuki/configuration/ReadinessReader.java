@@ -1,0 +1,52 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.record.Mode;
+import dev.tasuki.yaml.YamlNode.Scalar;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads {@code readiness}. */
+final class ReadinessReader {
+  private static final ValueForm<LocalTime> TIME =
+      ValueForm.time(
+          text -> LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm")),
+          "time of day",
+          "write one such as \"03:00\"");
+  private static final ValueForm<String> RUNBOOK = ValueForms.name("a runbook");
+  private static final SortedMap<String, Mode> MODES =
+      new TreeMap<>(Map.of("diagnose", Mode.DIAGNOSE, "dry-run", Mode.DRY_RUN));
+
+  private ReadinessReader() {}
+
+  static ReadinessSettings readiness(Binder in) {
+    return new ReadinessSettings(
+        in.value("at", TIME).orElse(LocalTime.of(3, 0)),
+        in.value("report-at", TIME).orElse(LocalTime.of(8, 0)),
+        in.required("zone", ReadinessReader::zone).orElse(ZoneOffset.UTC),
+        in.yaml().word("mode", MODES).orElse(Mode.DRY_RUN),
+        in.values("runbooks", RUNBOOK),
+        in.values("targets", Kind.TARGET),
+        in.list("samples", "a sample", ReadinessReader::sample));
+  }
+
+  /** Temporal takes names, and no offsets. */
+  private static Optional<ZoneId> zone(Scalar value, Binder in) {
+    return ZoneId.getAvailableZoneIds().contains(value.text())
+        ? Optional.of(ZoneId.of(value.text()))
+        : in.isNo(value, "time zone", "write its IANA name, such as Asia/Tokyo or UTC");
+  }
+
+  private static ReadinessSettings.Sample sample(Binder in) {
+    return new ReadinessSettings.Sample(
+        in.required("runbook", RUNBOOK).orElse(""),
+        in.values("targets", Kind.TARGET),
+        in.entries("with", entry -> ApiReader.text(entry, in)));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.api.LockSummary;
+import dev.tasuki.api.LockSummary.Standing;
+import dev.tasuki.api.SwitchesAnswer;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.SwitchScope;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.storm.Breaker;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Takes out of answers what is about runs that their reader may not view. */
+@Singleton
+public final class RunViewers {
+  private static final String HIDDEN = "-";
+
+  private final TemporalRuns temporal;
+  private final ConfiguredTargets targets;
+  private final Allowances allowances;
+  private final Audit audit;
+
+  RunViewers(TemporalRuns temporal, ConfiguredTargets targets, Allowances allowances, Audit audit) {
+    this.temporal = temporal;
+    this.targets = targets;
+    this.allowances = allowances;
+    this.audit = audit;
+  }
+
+  /**
+   * Asks no worker.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code RUN_UNKNOWN}
+   */
+  public void check(Person person, String run) {
+    TemporalRuns.Known known = temporal.known(run);
+    try {
+      allowances.checkView(person, known.runbook(), known.target(), known.environment());
+    } catch (RunbookException e) {
+      audit.refused("view", person.name(), run, e);
+      throw e;
+    }
+  }
+
+  boolean mayView(Person person, String run) {
+    // Only a rule without runbooks and environments fits these, or no rule at all.
+    if (allowances.mayView(person, "", "", "")) {
+      return true;
+    }
+    try {
+      return new ListedRun(temporal.describe(run)).visibleTo(person, allowances);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.RUN_UNKNOWN) {
+        throw e;
+      }
+      // Temporal has forgotten it. The id of a child run does not say its runbook.
+      String[] parts = run.split(":", -1);
+      return parts.length == 3 && mayView(person, parts[0], parts[1]);
+    }
+  }
+
+  /** A target that is no longer configured counts as production. */
+  public boolean mayView(Person person, String runbook, String target) {
+    return allowances.mayView(
+        person, runbook, target, targets.named(target).orElseGet(Target::none).environment());
+  }
+
+  public List<Breaker> breakers(Person person, List<Breaker> all) {
+    return all.stream().filter(one -> mayView(person, one.runbook(), one.target())).toList();
+  }
+
+  /** Freezes and pauses of whole targets concern everybody. */
+  public SwitchesAnswer switches(Person person, SwitchesAnswer all) {
+    return new SwitchesAnswer(
+        all.lost(),
+        all.paused().stream()
+            .filter(pause -> pause.scope() != SwitchScope.RUN || mayView(person, pause.name()))
+            .toList(),
+        all.freezes());
+  }
+
+  /** Other runs keep their places at a lock, without their names. */
+  public List<LockSummary> locks(Person person, List<LockSummary> all) {
+    UnaryOperator<Standing> shown =
+        one -> mayView(person, one.run()) ? one : new Standing(HIDDEN, HIDDEN, one.since(), "");
+    return all.stream()
+        .map(
+            lock ->
+                new LockSummary(
+                    lock.key(),
+                    lock.holder().map(shown),
+                    lock.with().stream().map(shown).toList(),
+                    lock.queue().stream().map(shown).toList(),
+                    lock.settled()))
+        .filter(lock -> namesARun(lock) || mayView(person, "", lock.key().split("/", -1)[0]))
+        .toList();
+  }
+
+  private static boolean namesARun(LockSummary lock) {
+    return Stream.of(lock.holder().stream().toList(), lock.with(), lock.queue())
+        .flatMap(List::stream)
+        .anyMatch(one -> !one.run().equals(HIDDEN));
+  }
+}
