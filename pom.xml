@@ -40,6 +40,7 @@
     <jmespath.version>0.6.0</jmespath.version>
     <fabric8.version>7.8.0</fabric8.version>
     <slack.version>1.48.0</slack.version>
+    <java-websocket.version>1.6.0</java-websocket.version>
     <cel.version>0.14.0</cel.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
@@ -286,6 +287,11 @@
         <groupId>com.slack.api</groupId>
         <artifactId>bolt</artifactId>
         <version>${slack.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.java-websocket</groupId>
+        <artifactId>Java-WebSocket</artifactId>
+        <version>${java-websocket.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -5,8 +5,16 @@ import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Announced;
 import dev.tasuki.attempt.Announcement;
+import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.CallToMind;
+import dev.tasuki.runmessage.QuestionMessage;
+import dev.tasuki.runmessage.RunMessage;
+import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.WaitKey;
+import dev.tasuki.runmessage.WaitMessage;
+import dev.tasuki.runmessage.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -48,7 +56,7 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
    * @param language of the texts: Japanese for {@code ja}, otherwise English
    */
   public Announcer(SlackApi slack, String channel, Locale language, Surroundings around) {
-    Messages messages = Messages.of(Announcer.class, language);
+    Messages messages = Messages.of(RunMessage.class, language);
     this.slack = slack;
     this.channel = channel;
     this.runMessage = new RunMessage(messages, language, around.pages());

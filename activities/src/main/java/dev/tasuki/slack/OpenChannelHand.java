@@ -4,6 +4,7 @@ import com.slack.api.model.Conversation;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.slack.OpenChannel;
 import dev.tasuki.catalogue.slack.OpenChannel.Input;

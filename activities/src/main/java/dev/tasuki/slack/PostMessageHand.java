@@ -7,6 +7,7 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.catalogue.slack.PostMessage.Output;

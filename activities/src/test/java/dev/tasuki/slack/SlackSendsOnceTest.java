@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activity.Doorman;
 import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.blockkit.SlackMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

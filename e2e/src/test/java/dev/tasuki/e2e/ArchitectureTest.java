@@ -31,6 +31,7 @@ final class ArchitectureTest {
   private static final String[] SHARED = {
     "dev.tasuki.api..",
     "dev.tasuki.attempt..",
+    "dev.tasuki.blockkit..",
     "dev.tasuki.catalogue..",
     "dev.tasuki.check..",
     "dev.tasuki.checkup..",
@@ -56,6 +57,7 @@ final class ArchitectureTest {
     "dev.tasuki.problem..",
     "dev.tasuki.record..",
     "dev.tasuki.run..",
+    "dev.tasuki.runmessage..",
     "dev.tasuki.schema..",
     "dev.tasuki.signature..",
     "dev.tasuki.slackapp..",

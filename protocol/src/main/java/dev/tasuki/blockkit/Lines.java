@@ -1,22 +1,22 @@
-package dev.tasuki.slack;
+package dev.tasuki.blockkit;
 
 import dev.tasuki.message.Messages;
 import java.util.List;
 import java.util.Optional;
 
 /** Puts whole lines into one section; says how many did not fit. */
-final class Lines {
+public final class Lines {
   private static final int RESERVE = 100;
 
   private Lines() {}
 
   /** Of lines that are safe already, each shorter than a section; empty if there are none. */
-  static Optional<Block> section(List<String> lines, Messages messages) {
+  public static Optional<Block> section(List<String> lines, Messages messages) {
     return section(lines, messages, Block.Section.LONGEST);
   }
 
   /** The same, of at most so many characters. */
-  static Optional<Block> section(List<String> lines, Messages messages, int longest) {
+  public static Optional<Block> section(List<String> lines, Messages messages, int longest) {
     if (lines.isEmpty()) {
       return Optional.empty();
     }

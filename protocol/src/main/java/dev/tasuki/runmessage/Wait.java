@@ -1,4 +1,4 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * What a run waits for that has no buttons: an order about a held step, an answer to a form, or the
  * end of a pause.
  */
-sealed interface Wait {
+public sealed interface Wait {
   /** Names it among the messages of the run. */
   String key();
 

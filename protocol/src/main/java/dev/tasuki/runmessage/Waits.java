@@ -1,8 +1,9 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
+import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.Reminders;
@@ -10,22 +11,22 @@ import dev.tasuki.run.RunView;
 import java.util.List;
 
 /** Which messages are due about what a run waits for, and who is woken. */
-final class Waits {
+public final class Waits {
   private final Messages messages;
   private final WaitMessage texts;
   private final Surroundings around;
 
-  Waits(Messages messages, WaitMessage texts, Surroundings around) {
+  public Waits(Messages messages, WaitMessage texts, Surroundings around) {
     this.messages = messages;
     this.texts = texts;
     this.around = around;
   }
 
   /** One message that is due, or stands already. */
-  record Due(WaitKey key, Wait about, SlackMessage message) {}
+  public record Due(WaitKey key, Wait about, SlackMessage message) {}
 
   /** The newest message about each wait. */
-  List<Due> of(Announcement announcement) {
+  public List<Due> of(Announcement announcement) {
     return Wait.of(announcement.view(), announcement.paused()).stream()
         .map(wait -> due(announcement, wait))
         .toList();

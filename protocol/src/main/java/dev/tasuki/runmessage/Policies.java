@@ -1,4 +1,4 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunView;

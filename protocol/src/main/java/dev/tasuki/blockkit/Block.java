@@ -1,6 +1,8 @@
-package dev.tasuki.slack;
+package dev.tasuki.blockkit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +12,7 @@ import java.util.stream.Collectors;
  * The part of Block Kit that Tasuki speaks, within Slack's limits: what is too long is cut where
  * nothing hangs on it, and refused where it does. Slack answers {@code invalid_blocks} otherwise.
  */
-sealed interface Block {
+public sealed interface Block {
   /** Slack's name of this kind of block. */
   @JsonProperty("type")
   String type();
@@ -19,7 +21,7 @@ sealed interface Block {
   record Header(Text text) implements Block {
     private static final int LONGEST = 150;
 
-    static Header of(String text) {
+    public static Header of(String text) {
       return new Header(Text.plain(text, LONGEST));
     }
 
@@ -31,8 +33,8 @@ sealed interface Block {
 
   /** A paragraph, or two columns of short ones. */
   record Section(Optional<Text> text, Optional<List<Text>> fields) implements Block {
-    static final int LONGEST = 3000;
-    static final int LONGEST_FIELD = 2000;
+    public static final int LONGEST = 3000;
+    public static final int LONGEST_FIELD = 2000;
     private static final int MOST_FIELDS = 10;
 
     public Section {
@@ -44,13 +46,13 @@ sealed interface Block {
     }
 
     /** A section; where data in it would be formatted, rich text that shows the same. */
-    static Block of(String markdown) {
+    public static Block of(String markdown) {
       return SlackText.formatting(markdown)
           ? MarkupParts.of(markdown)
           : new Section(Optional.of(Text.markdown(markdown, LONGEST)), Optional.empty());
     }
 
-    static Section ofFields(List<String> markdown) {
+    public static Section ofFields(List<String> markdown) {
       return new Section(
           Optional.empty(),
           Optional.of(markdown.stream().map(f -> Text.markdown(f, LONGEST_FIELD)).toList()));
@@ -68,7 +70,7 @@ sealed interface Block {
       elements = List.copyOf(elements);
     }
 
-    static RichText of(List<Part> parts) {
+    public static RichText of(List<Part> parts) {
       return new RichText(List.of(new Paragraph(parts)));
     }
 
@@ -89,80 +91,97 @@ sealed interface Block {
       }
     }
 
-    /** One part; which of its components are there depends on its type. */
-    record Part(
-        String type,
-        Optional<String> text,
-        Optional<Map<String, Boolean>> style,
-        @JsonProperty("user_id") Optional<String> userId,
-        Optional<String> url,
-        Optional<Long> timestamp,
-        Optional<String> format,
-        Optional<String> fallback) {
+    /** One part; which keys it has depends on its type. */
+    record Part(@JsonValue Map<String, Object> json) {
       static Part text(String text) {
-        return styled(text, Optional.empty());
+        return new Part(Map.of("type", "text", "text", text));
       }
 
       static Part bold(String text) {
-        return styled(text, Optional.of(Map.of("bold", true)));
+        return styled(text, "bold");
       }
 
       static Part code(String text) {
-        return styled(text, Optional.of(Map.of("code", true)));
+        return styled(text, "code");
       }
 
-      private static Part styled(String text, Optional<Map<String, Boolean>> style) {
-        return new Part(
-            "text",
-            Optional.of(text),
-            style,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+      private static Part styled(String text, String style) {
+        return new Part(Map.of("type", "text", "text", text, "style", Map.of(style, true)));
       }
 
       static Part user(String id) {
-        return new Part(
-            "user",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(id),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        return new Part(Map.of("type", "user", "user_id", id));
+      }
+
+      static Part group(String id) {
+        return new Part(Map.of("type", "usergroup", "usergroup_id", id));
       }
 
       static Part link(String url, String text) {
-        return new Part(
-            "link",
-            Optional.of(text),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(url),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        return new Part(Map.of("type", "link", "url", url, "text", text));
       }
 
       static Part date(long seconds, String format, String fallback) {
         return new Part(
-            "date",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(seconds),
-            Optional.of(format),
-            Optional.of(fallback));
+            Map.of("type", "date", "timestamp", seconds, "format", format, "fallback", fallback));
       }
 
       /** What a reader sees of it. */
       String seen() {
-        return text.or(() -> fallback).orElse("");
+        return json.getOrDefault("text", json.getOrDefault("fallback", "")).toString();
       }
+    }
+  }
+
+  /** A paragraph with a button beside it. */
+  record Row(Text text, Button accessory) implements Block {
+    public static Row of(String markdown, Button button) {
+      return new Row(Text.markdown(markdown, Section.LONGEST), button);
+    }
+
+    @Override
+    public String type() {
+      return "section";
+    }
+  }
+
+  /**
+   * A field of a form.
+   *
+   * @param reports whether Slack tells of each change at once
+   */
+  record Input(
+      @JsonProperty("block_id") String name,
+      Text label,
+      InputElement element,
+      Optional<Text> hint,
+      boolean optional,
+      @JsonProperty("dispatch_action") boolean reports)
+      implements Block {
+    private static final int LONGEST = 2000;
+
+    public static Input of(String name, String label, InputElement element) {
+      return new Input(name, Text.plain(label, LONGEST), element, Optional.empty(), false, false);
+    }
+
+    public Input withHint(String text) {
+      return text.isBlank()
+          ? this
+          : new Input(
+              name, label, element, Optional.of(Text.plain(text, LONGEST)), optional, reports);
+    }
+
+    public Input optionalIf(boolean mayBeEmpty) {
+      return new Input(name, label, element, hint, mayBeEmpty, reports);
+    }
+
+    public Input reporting() {
+      return new Input(name, label, element, hint, optional, true);
+    }
+
+    @Override
+    public String type() {
+      return "input";
     }
   }
 
@@ -173,12 +192,12 @@ sealed interface Block {
       within("elements of a context", elements.size(), 10);
     }
 
-    static Context of(String... markdown) {
+    public static Context of(String... markdown) {
       return of(List.of(markdown));
     }
 
     /** Each part by itself, so that one with markup of its own does not take it from the others. */
-    static Context of(List<String> markdown) {
+    public static Context of(List<String> markdown) {
       return new Context(markdown.stream().map(m -> Text.markdown(m, Section.LONGEST)).toList());
     }
 
@@ -206,18 +225,28 @@ sealed interface Block {
    * A button.
    *
    * @param value goes to the starter and comes from nowhere else; never cut
-   * @param style {@code primary} or {@code danger}
+   * @param style {@code primary} or {@code danger}; empty for a plain one
    */
   record Button(
       Text text,
       @JsonProperty("action_id") String actionId,
       String value,
-      String style,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String style,
       Optional<Confirm> confirm) {
+    public static final int LONGEST_VALUE = 2000;
+
     public Button {
       within("characters of a button's text", text.text().length(), 75);
       within("characters of an action_id", actionId.length(), 255);
-      within("characters of a button's value", value.length(), 2000);
+      within("characters of a button's value", value.length(), LONGEST_VALUE);
+    }
+
+    public static Button of(String label, String action, String value) {
+      return new Button(Text.plain(label, 75), action, value, "", Optional.empty());
+    }
+
+    public Button primary() {
+      return new Button(text, actionId, value, "primary", confirm);
     }
 
     @JsonProperty("type")
@@ -228,7 +257,7 @@ sealed interface Block {
 
   /** Asks once more before a click counts. */
   record Confirm(Text title, Text text, Text confirm, Text deny) {
-    static Confirm of(String title, String text, String confirm, String deny) {
+    public static Confirm of(String title, String text, String confirm, String deny) {
       return new Confirm(
           Text.plain(title, 100),
           Text.plain(text, 300),
@@ -249,7 +278,7 @@ sealed interface Block {
       }
     }
 
-    static Text plain(String text, int max) {
+    public static Text plain(String text, int max) {
       return new Text("plain_text", SlackText.plain(text, max), Optional.empty());
     }
 
@@ -257,7 +286,7 @@ sealed interface Block {
      * Data in it has been made safe before; so what is too long here is a mistake of ours. Where
      * data in it would be formatted, plain text that says the same.
      */
-    static Text markdown(String text, int max) {
+    public static Text markdown(String text, int max) {
       within("characters of a text", text.length(), max);
       return SlackText.formatting(text)
           ? plain(text, MarkupParts.of(text))

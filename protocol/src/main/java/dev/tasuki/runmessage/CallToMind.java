@@ -1,27 +1,30 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunView;
 import java.util.List;
 
 /** What calls a question to mind that nobody has answered: a message of its own in its thread. */
-final class CallToMind {
+public final class CallToMind {
   private static final int LONGEST = 300;
 
   private final Messages messages;
   private final Surroundings around;
 
-  CallToMind(Messages messages, Surroundings around) {
+  public CallToMind(Messages messages, Surroundings around) {
     this.messages = messages;
     this.around = around;
   }
 
   /** Names one reminder; each is posted once. */
-  static String key(RunView.Question question) {
+  public static String key(RunView.Question question) {
     return "remind:" + question.gate() + ":" + question.revision() + ":" + question.reminders();
   }
 
-  SlackMessage of(RunView view, RunView.Question question) {
+  public SlackMessage of(RunView view, RunView.Question question) {
     String text =
         messages.text(
             question.escalated() ? "remind.escalated" : "remind.open",

@@ -1,4 +1,4 @@
-package dev.tasuki.slack;
+package dev.tasuki.blockkit;
 
 import dev.tasuki.json.Json;
 import java.util.List;
@@ -9,14 +9,14 @@ import java.util.List;
  * @param text for notifications, screen readers and old clients; escaped, at most 4,000 characters
  * @param blocks as JSON, at most 50; empty for a message of text alone, shown as it is written
  */
-record SlackMessage(String text, String blocks) {
-  static final int LONGEST_TEXT = 4000;
+public record SlackMessage(String text, String blocks) {
+  public static final int LONGEST_TEXT = 4000;
   private static final int MOST_BLOCKS = 50;
 
   /** Slack refuses a message whose blocks have about 13,000 characters together. */
-  static final int LONGEST_BLOCKS = 10_000;
+  public static final int LONGEST_BLOCKS = 10_000;
 
-  static SlackMessage of(String text, List<Block> blocks) {
+  public static SlackMessage of(String text, List<Block> blocks) {
     if (blocks.size() > MOST_BLOCKS) {
       throw new IllegalArgumentException(
           blocks.size() + " blocks; Slack takes " + MOST_BLOCKS + " in a message");
@@ -25,16 +25,16 @@ record SlackMessage(String text, String blocks) {
   }
 
   /** What blocks count for {@link #LONGEST_BLOCKS}: all that is sent, since Slack does not say. */
-  static int length(List<Block> blocks) {
+  public static int length(List<Block> blocks) {
     return Json.write(blocks).length();
   }
 
-  static SlackMessage ofText(String data) {
+  public static SlackMessage ofText(String data) {
     return new SlackMessage(SlackText.shown(SlackText.lines(data, LONGEST_TEXT)), "");
   }
 
   /** Equal for messages that show the same. */
-  String digest() {
+  public String digest() {
     return Json.digest(this).substring("sha256:".length()).substring(0, 16);
   }
 }

@@ -1,7 +1,7 @@
-package dev.tasuki.slack;
+package dev.tasuki.blockkit;
 
-import dev.tasuki.slack.Block.RichText;
-import dev.tasuki.slack.Block.RichText.Part;
+import dev.tasuki.blockkit.Block.RichText;
+import dev.tasuki.blockkit.Block.RichText.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +19,7 @@ final class MarkupParts {
               + "|`(?<code>[^`\\n]+)`"
               + "|<!date\\^(?<time>[0-9]+)\\^(?<format>[^|>]*)\\|(?<fallback>[^>]*)>"
               + "|<@(?<user>[A-Z0-9]+)>"
+              + "|<!subteam\\^(?<team>[A-Z0-9]+)>"
               + "|<(?<url>https?://[^|>]+)\\|(?<text>[^>]*)>");
 
   private MarkupParts() {}
@@ -46,6 +47,9 @@ final class MarkupParts {
     }
     if (!user.isEmpty()) {
       return Part.user(user);
+    }
+    if (!group(found, "team").isEmpty()) {
+      return Part.group(group(found, "team"));
     }
     if (!url.isEmpty()) {
       return Part.link(url, data(group(found, "text")));

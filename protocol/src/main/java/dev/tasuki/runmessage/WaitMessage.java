@@ -1,5 +1,9 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.Lines;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.NowText;
@@ -11,14 +15,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** Calls people to a run that stands still: what happened, and what lets it go on. */
-final class WaitMessage {
+public final class WaitMessage {
   private static final int LONGEST = 300;
 
   private final Messages messages;
   private final Locale language;
   private final Surroundings around;
 
-  WaitMessage(Messages messages, Locale language, Surroundings around) {
+  public WaitMessage(Messages messages, Locale language, Surroundings around) {
     this.messages = messages;
     this.language = language;
     this.around = around;
@@ -31,7 +35,7 @@ final class WaitMessage {
    * @param paged what became of the call to the groups behind those who have not acted; empty where
    *     they were not called
    */
-  SlackMessage of(RunView view, Wait wait, int reminder, String paged) {
+  public SlackMessage of(RunView view, Wait wait, int reminder, String paged) {
     List<String> lines = new ArrayList<>();
     String called = called(view, wait);
     String title =
@@ -53,7 +57,7 @@ final class WaitMessage {
   }
 
   /** What remains of the message once nobody is waited for there. */
-  SlackMessage over(RunView view) {
+  public SlackMessage over(RunView view) {
     String text =
         messages.text(
             "wait.over",

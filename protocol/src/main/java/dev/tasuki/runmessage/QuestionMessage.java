@@ -1,5 +1,9 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.Lines;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
@@ -21,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The message of an open question: what would be done to what, and the two buttons. */
-final class QuestionMessage {
+public final class QuestionMessage {
   private static final int MOST_STEPS = 40;
   private static final int MOST_EFFECTS = 8;
   private static final int MOST_ASIDES = 10;
@@ -37,12 +41,12 @@ final class QuestionMessage {
   private final Messages messages;
   private final Surroundings around;
 
-  QuestionMessage(Messages messages, Surroundings around) {
+  public QuestionMessage(Messages messages, Surroundings around) {
     this.messages = messages;
     this.around = around;
   }
 
-  SlackMessage of(RunView view, RunView.Question question) {
+  public SlackMessage of(RunView view, RunView.Question question) {
     List<Block> blocks = new ArrayList<>();
     String title = messages.text("question.title", question.ask());
     blocks.add(Block.Header.of(title));

@@ -1,4 +1,4 @@
-package dev.tasuki.slack;
+package dev.tasuki.blockkit;
 
 import dev.tasuki.message.ShortText;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * data stand here as characters that Unicode leaves to programs; {@link Block} decides how they get
  * to Slack, and {@link #shown} gives them back.
  */
-final class SlackText {
+public final class SlackText {
   private static final String MORE = "…";
   private static final String FORMATTING = "*_~`";
   private static final char STANDS_FOR = '\uFDD0';
@@ -23,12 +23,12 @@ final class SlackText {
   private SlackText() {}
 
   /** Data in one line: escaped, without control and direction characters, at most {@code max}. */
-  static String line(String data, int max) {
+  public static String line(String data, int max) {
     return escaped(data, max, false);
   }
 
   /** What Tasuki itself says, in one line; its times are shown in the reader's own time zone. */
-  static String said(String text, int max) {
+  public static String said(String text, int max) {
     return TIME.matcher(line(text, max)).replaceAll(time -> date(time.group()));
   }
 
@@ -41,27 +41,27 @@ final class SlackText {
   }
 
   /** Data over several lines. */
-  static String lines(String data, int max) {
+  public static String lines(String data, int max) {
     return escaped(data, max, true);
   }
 
   /** Data between backticks. */
-  static String code(String data, int max) {
+  public static String code(String data, int max) {
     return "`" + shown(line(data.replace('`', '\''), max - 2)) + "`";
   }
 
   /** A link whose address is our own; the address holds neither {@code |} nor {@code >}. */
-  static String link(String address, String text) {
+  public static String link(String address, String text) {
     return "<" + address + "|" + text + ">";
   }
 
   /** Whether data in the text has characters by which Slack would format it. */
-  static boolean formatting(String text) {
+  public static boolean formatting(String text) {
     return text.chars().anyMatch(c -> c >= STANDS_FOR && c < STANDS_FOR + FORMATTING.length());
   }
 
   /** The text with the characters of data as they were. */
-  static String shown(String text) {
+  public static String shown(String text) {
     String shown = text;
     for (int i = 0; i < FORMATTING.length(); i++) {
       shown = shown.replace((char) (STANDS_FOR + i), FORMATTING.charAt(i));
@@ -70,14 +70,14 @@ final class SlackText {
   }
 
   /** Plain text, which Slack shows as it is: nothing to escape. */
-  static String plain(String data, int max) {
+  public static String plain(String data, int max) {
     StringBuilder text = new StringBuilder();
     data.codePoints().map(c -> visible(c, false)).forEach(text::appendCodePoint);
     return ShortText.of(text.toString(), max);
   }
 
   /** An instant that every reader sees in the own time zone. */
-  static String date(Instant instant) {
+  public static String date(Instant instant) {
     return "<!date^"
         + instant.getEpochSecond()
         + "^{date_short_pretty} {time}|"

@@ -1,5 +1,6 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;

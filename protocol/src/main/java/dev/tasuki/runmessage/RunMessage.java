@@ -1,5 +1,9 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.Lines;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.NowText;
@@ -16,7 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
-final class RunMessage {
+public final class RunMessage {
   private static final int MOST_CHANGES = 4;
   private static final int LONGEST_LINE = 250;
   private static final int LONGEST_REASON = 400;
@@ -26,13 +30,13 @@ final class RunMessage {
   private final Locale language;
   private final UnaryOperator<String> pages;
 
-  RunMessage(Messages messages, Locale language, UnaryOperator<String> pages) {
+  public RunMessage(Messages messages, Locale language, UnaryOperator<String> pages) {
     this.messages = messages;
     this.language = language;
     this.pages = pages;
   }
 
-  SlackMessage of(RunView view) {
+  public SlackMessage of(RunView view) {
     List<Block> blocks = new ArrayList<>();
     String title =
         messages.text(
@@ -151,7 +155,7 @@ final class RunMessage {
     return String.join(" · ", commands);
   }
 
-  static String answer(RunView view, RunView.Form form) {
+  public static String answer(RunView view, RunView.Form form) {
     String fields =
         form.fields().stream()
             .filter(RunView.Field::required)

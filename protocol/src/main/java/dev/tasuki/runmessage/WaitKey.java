@@ -1,4 +1,4 @@
-package dev.tasuki.slack;
+package dev.tasuki.runmessage;
 
 import java.util.Optional;
 import java.util.SortedMap;
@@ -9,14 +9,14 @@ import java.util.SortedMap;
  * @param about key of the wait
  * @param reminder 0 for the first message
  */
-record WaitKey(String about, int reminder) {
+public record WaitKey(String about, int reminder) {
   private static final String PREFIX = "wait:";
 
-  String text() {
+  public String text() {
     return about + "#" + reminder;
   }
 
-  static Optional<WaitKey> parse(String text) {
+  public static Optional<WaitKey> parse(String text) {
     int end = text.lastIndexOf('#');
     if (!text.startsWith(PREFIX) || end < 0) {
       return Optional.empty();
@@ -28,7 +28,7 @@ record WaitKey(String about, int reminder) {
   }
 
   /** The last message about the same wait; empty before the first. */
-  static Optional<WaitKey> last(String wait, SortedMap<String, String> messages) {
+  public static Optional<WaitKey> last(String wait, SortedMap<String, String> messages) {
     return messages.keySet().stream()
         .flatMap(key -> parse(key).stream())
         .filter(key -> key.about().equals(wait))
