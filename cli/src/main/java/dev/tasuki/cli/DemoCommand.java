@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,11 +18,19 @@ final class DemoCommand extends TerminalCommand {
   @Option(names = "--keep", description = "Leaves everything running until Ctrl-C.")
   boolean keep;
 
+  @Option(
+      names = "--scenario",
+      paramLabel = "NAME",
+      description =
+          "Another trouble and the runbook that mends it: crashloop, node, db, leaked-key, bad-deploy, volume, cost. An unknown name lists all.")
+  Optional<String> scenario = Optional.empty();
+
   @Mixin ClusterOption cluster = new ClusterOption();
 
   @Override
   ExitCode execute() {
     List<String> arguments = new ArrayList<>(List.of("demo"));
+    scenario.ifPresent(name -> arguments.addAll(List.of("--scenario", name)));
     if (unattended) {
       arguments.add("--unattended");
     }

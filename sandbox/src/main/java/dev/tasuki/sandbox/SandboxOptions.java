@@ -16,7 +16,8 @@ import java.util.function.Consumer;
  * @param environment of this process: {@code PATH}, {@code HOME} and {@code XDG_CACHE_HOME} are
  *     read
  * @param progress gets one line for each thing that is done
- * @param neighbour whether a second cluster is configured, which the alert integration may not name
+ * @param neighbour for tests: whether a second cluster is configured, which the alert integration
+ *     may not name, and node-replace is the only shipped runbook
  * @param history events after which a run goes on in a new execution; 0 for Temporal's own measure
  * @param cluster what its cluster is
  * @param language of those lines, and of what the sandbox's Slack and Temporal show

@@ -107,6 +107,7 @@ final class StateFolder implements AutoCloseable {
     text(
         configuration(),
         yaml(facts, keys)
+            + (facts.neighbour() ? "shipped: [node-replace]\n" : "")
             + SandboxContacts.probes(facts.ports())
             + systems
             + SandboxContacts.SYSTEMS,

@@ -129,6 +129,11 @@ public final class AwsStandIn implements AutoCloseable {
     return effects;
   }
 
+  /** The ARN of who signed a request. */
+  public String caller(AwsRequest request) {
+    return sessions.caller(request.accessKey());
+  }
+
   /** The secret keys and tokens of all roles that were assumed. */
   public List<String> sessionSecrets() {
     return sessions.secrets();

@@ -44,6 +44,13 @@ final class IssuedSessions {
     }
   }
 
+  String caller(String accessKey) {
+    IssuedSession session = byKey.get(accessKey);
+    return session == null
+        ? "arn:aws:iam::" + account(accessKey) + ":user/sandbox"
+        : session.answer().at("/AssumedRoleUser/Arn").asText();
+  }
+
   List<String> secrets() {
     return byKey.values().stream()
         .flatMap(
@@ -58,11 +65,7 @@ final class IssuedSessions {
     return switch (call.operation().fullName()) {
       case "sts:AssumeRole" -> Optional.of(assume(call));
       case "sts:GetCallerIdentity" -> {
-        IssuedSession session = byKey.get(accessKey);
-        String arn =
-            session == null
-                ? "arn:aws:iam::" + call.account() + ":user/sandbox"
-                : session.answer().at("/AssumedRoleUser/Arn").asText();
+        String arn = caller(accessKey);
         yield Optional.of(
             call.answer(
                 MemberTrees.object()

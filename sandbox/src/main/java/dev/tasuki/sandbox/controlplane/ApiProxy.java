@@ -19,9 +19,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -39,6 +41,7 @@ public final class ApiProxy implements AutoCloseable {
   private final EffectLog effects = new EffectLog();
   private final Barriers<KubernetesRequest> barriers = new Barriers<>();
   private final Faults faults = new Faults();
+  private final Map<String, Boolean> requestedRights = new ConcurrentHashMap<>();
   private final LoopbackHttp http;
 
   private ApiProxy(ApiAccess admin, int port) {
@@ -76,6 +79,14 @@ public final class ApiProxy implements AutoCloseable {
     return effects;
   }
 
+  /**
+   * Each {@code VERB RESOURCE} that was asked for, and whether RBAC always allowed it. The caller
+   * may clear it.
+   */
+  Map<String, Boolean> requestedRights() {
+    return requestedRights;
+  }
+
   /** Holds every request that matches, at the given moment. */
   public Barrier hold(Predicate<KubernetesRequest> matcher, Moment moment) {
     return barriers.hold(matcher, moment);
@@ -109,6 +120,10 @@ public final class ApiProxy implements AutoCloseable {
     }
     boolean already = asked.eviction() && ends(asked);
     HttpResponse<byte[]> answer = api.pass(passedOn(request));
+    requestedRights.merge(
+        asked.verb() + " " + (asked.resource().isEmpty() ? request.path() : asked.resource()),
+        answer.statusCode() != 403 || !Content.of(answer.body()).text().contains(" cannot "),
+        Boolean::logicalAnd);
     if (asked.changing()) {
       record(asked, answer, already);
     }

@@ -16,6 +16,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -93,6 +94,28 @@ final class ApiServer {
     return !expect(request, true).path("kind").asText().equals("Status");
   }
 
+  /** What is at a path; absent if nothing is. */
+  Optional<JsonNode> find(String path) {
+    return unlessMissing(request(path).GET().build());
+  }
+
+  /** Sends a JSON merge patch; false if nothing is at the path. */
+  boolean patch(String path, Object patch) {
+    return unlessMissing(
+            request(path)
+                .header("Content-Type", "application/merge-patch+json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(Json.write(patch)))
+                .build())
+        .isPresent();
+  }
+
+  private Optional<JsonNode> unlessMissing(HttpRequest request) {
+    HttpResponse<String> answer = send(request);
+    return answer.statusCode() == NOT_FOUND
+        ? Optional.empty()
+        : Optional.of(read(request, answer, false));
+  }
+
   /** Deletes an object at once; one that is gone is well. */
   void delete(String path) {
     HttpResponse<String> answer = send(request(path + "?gracePeriodSeconds=0").DELETE().build());
@@ -126,7 +149,10 @@ final class ApiServer {
   }
 
   private JsonNode expect(HttpRequest request, boolean mayExist) {
-    HttpResponse<String> answer = send(request);
+    return read(request, send(request), mayExist);
+  }
+
+  private static JsonNode read(HttpRequest request, HttpResponse<String> answer, boolean mayExist) {
     boolean good = answer.statusCode() >= 200 && answer.statusCode() < 300;
     if (!good && !(mayExist && answer.statusCode() == CONFLICT)) {
       throw new IllegalStateException(

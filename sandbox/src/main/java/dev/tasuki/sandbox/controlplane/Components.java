@@ -42,15 +42,11 @@ final class Components {
       delete(folder.resolve(old));
     }
     this.credentials = ControlPlaneSecrets.make(folder);
-    for (String file : List.of("audit-policy.yaml", "stages.yaml")) {
-      Files.writeString(folder.resolve(file), resource(file));
+    for (String file :
+        List.of("audit-policy.yaml", "stages.yaml", "logs.yaml", "containers.yaml")) {
+      Files.writeString(folder.resolve(file), resource(file).replace("FOLDER", folder.toString()));
     }
-    if (openContainers) {
-      Files.writeString(
-          folder.resolve("containers.yaml"),
-          resource("containers.yaml").replace("FOLDER", folder.toString()));
-      Files.writeString(containerLog(), "");
-    }
+    Files.writeString(containerLog(), "");
   }
 
   /** What every container has written, as a container runtime would have put it down. */
@@ -163,19 +159,18 @@ final class Components {
                 "--cidr=10.244.0.0/16",
                 "--node-lease-duration-seconds=40",
                 "--config=" + folder.resolve("stages.yaml")));
+    Path key = certificates().resolveSibling("apiserver.key");
+    arguments.addAll(
+        List.of(
+            "--node-ip=127.0.0.1",
+            "--node-port=" + kubeletPort,
+            "--server-address=127.0.0.1:" + kubeletPort,
+            // The API server asks no kubelet who it is, so that its own certificate does.
+            "--tls-cert-file=" + certificates(),
+            "--tls-private-key-file=" + key,
+            "--config=" + folder.resolve("logs.yaml")));
     if (openContainers) {
-      Path key = certificates().resolveSibling("apiserver.key");
-      arguments.addAll(
-          List.of(
-              "--node-ip=127.0.0.1",
-              "--node-port=" + kubeletPort,
-              "--server-address=127.0.0.1:" + kubeletPort,
-              // The API server asks no kubelet who it is, so that its own certificate does.
-              "--tls-cert-file=" + certificates(),
-              "--tls-private-key-file=" + key,
-              "--config=" + folder.resolve("containers.yaml")));
-    } else {
-      arguments.addAll(List.of("--node-ip=10.1.0.1", "--node-port=0"));
+      arguments.add("--config=" + folder.resolve("containers.yaml"));
     }
     return start("kwok", programs.kwok(), arguments);
   }

@@ -73,9 +73,8 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /**
-   * Like {@link #start}, and containers have logs and take commands: every one has written {@link
-   * #containerLog}, and a command runs on this very machine as whoever starts this. For tests only:
-   * kwok asks nobody on this machine for credentials.
+   * Like {@link #start}, and containers take commands: a command runs on this very machine as
+   * whoever starts this. For tests only: kwok asks nobody on this machine for credentials.
    */
   public static ControlPlane startWithOpenContainers(KubernetesPrograms programs, Path folder) {
     return new ControlPlane(programs, folder.toAbsolutePath(), true);

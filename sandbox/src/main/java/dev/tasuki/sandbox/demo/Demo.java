@@ -65,7 +65,7 @@ final class Demo {
     long begin = System.nanoTime();
     String run = alert(node);
     screen.line(messages.text("run", run, sandbox.temporalPage(run)));
-    screen.line(messages.text("answer", run, sandbox.slack().url(), approveCommand(run)));
+    screen.line(messages.text("answer", run, sandbox.slack().url(), approveCommand(sandbox, run)));
     RunView end = follow(run, barrier);
     timings.add(messages.text("timing.run"), begin);
     timings.addSteps(end);
@@ -206,7 +206,7 @@ final class Demo {
     }
   }
 
-  private String approveCommand(String run) {
+  static String approveCommand(Sandbox sandbox, String run) {
     return "./tasuki approve "
         + run.substring(run.lastIndexOf(':') + 1)
         + " --server "
@@ -232,10 +232,7 @@ final class Demo {
                             entry.getKey().name())));
     screen.line("");
     List<Evidence.Check> checks = evidence.checks(sandbox, end, workerKilled);
-    for (Evidence.Check check : checks) {
-      String mark = messages.text(check.holds() ? "holds" : "broken");
-      screen.line("  " + mark + "  " + messages.text(check.key(), check.found()));
-    }
+    checks.forEach(check -> screen.check(check.holds(), check.key(), check.found()));
     screen.line("");
     screen.line(messages.text("summary.timings"));
     screen.out().print(timings.text());

@@ -9,6 +9,10 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.sandbox.trouble.Trouble;
+import dev.tasuki.sandbox.trouble.TroubleFiles;
+import dev.tasuki.sandbox.trouble.TroubleSandbox;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,10 +23,10 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * {@code demo [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up [--state FOLDER]
- * [--real] [--aws FILE]} and {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes
- * control plane. It needs the system property {@code tasuki.home} or the variable {@code
- * TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
+ * {@code demo [--scenario NAME] [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up
+ * [--state FOLDER] [--real] [--aws FILE]} and {@code tools [--kubernetes]}; {@code --real} is for a
+ * real Kubernetes control plane. It needs the system property {@code tasuki.home} or the variable
+ * {@code TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
  *
  * <p>Ends with 0 when everything held, 1 when something did not, 2 on wrong usage, 3 when something
  * that is needed is missing.
@@ -85,13 +89,24 @@ public final class DemoApplication {
         takePath(rest, "--state")
             .orElse(Installation.at(home).sandboxes(environment).resolve(command));
     Optional<Path> aws = command.equals("up") ? takePath(rest, "--aws") : Optional.empty();
+    Optional<String> scenario =
+        command.equals("demo") ? take(rest, "--scenario") : Optional.empty();
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
     SandboxOptions.Cluster cluster =
         rest.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.STAND_IN;
     return switch (command) {
-      case "demo" -> demo(state, cluster, rest.contains("--unattended"), rest.contains("--keep"));
+      case "demo" -> {
+        Optional<Keyboard> keyboard =
+            rest.contains("--unattended")
+                ? Optional.empty()
+                : Optional.of(Keyboard.reading(System.in));
+        boolean keep = rest.contains("--keep");
+        yield scenario.isPresent()
+            ? play(scenario.get(), state, cluster, keyboard, keep)
+            : demo(state, cluster, keyboard, keep);
+      }
       case "up" -> up(state, cluster, aws.map(this::scenario));
       case "tools" -> tools(rest.contains("--kubernetes"));
       default -> usage();
@@ -99,12 +114,16 @@ public final class DemoApplication {
   }
 
   private static Optional<Path> takePath(List<String> arguments, String option) {
+    return take(arguments, option).map(Path::of);
+  }
+
+  private static Optional<String> take(List<String> arguments, String option) {
     int at = arguments.indexOf(option);
     if (at < 0 || at + 1 == arguments.size()) {
       return Optional.empty();
     }
     arguments.remove(at);
-    return Optional.of(Path.of(arguments.remove(at)));
+    return Optional.of(arguments.remove(at));
   }
 
   private AwsScenario scenario(Path file) {
@@ -130,7 +149,8 @@ public final class DemoApplication {
     return 0;
   }
 
-  private int demo(Path state, SandboxOptions.Cluster cluster, boolean unattended, boolean keep) {
+  private int demo(
+      Path state, SandboxOptions.Cluster cluster, Optional<Keyboard> keyboard, boolean keep) {
     screen.line(messages.text("banner"));
     screen.line("");
     Timings timings = new Timings();
@@ -139,15 +159,48 @@ public final class DemoApplication {
     try (Sandbox sandbox = started(state, cluster)) {
       timings.add(messages.text("timing.start"), begin);
       links(sandbox);
-      Optional<Keyboard> keyboard =
-          unattended ? Optional.empty() : Optional.of(Keyboard.reading(System.in));
-      boolean held = new Demo(sandbox, screen, timings, keyboard).play();
-      screen.line(messages.text(held ? "held" : "not.held", sandbox.folder()));
-      if (keep) {
-        untilInterrupted();
-      }
-      return held ? 0 : 1;
+      return end(sandbox, new Demo(sandbox, screen, timings, keyboard).play(), keep);
     }
+  }
+
+  private int play(
+      String name,
+      Path state,
+      SandboxOptions.Cluster cluster,
+      Optional<Keyboard> keyboard,
+      boolean keep) {
+    if (!TroubleFiles.names().contains(name)) {
+      screen.line(messages.text("scenario.unknown", name));
+      TroubleFiles.names()
+          .forEach(known -> screen.line("  " + known + ": " + story(TroubleFiles.read(known))));
+      return 2;
+    }
+    Trouble written = TroubleFiles.read(name);
+    screen.line(messages.text("scenario.banner", story(written), written.runbook()));
+    tellWhenStopped();
+    SandboxOptions options =
+        options(state).on(written.usesCluster() ? SandboxOptions.Cluster.REAL : cluster);
+    try (TroubleSandbox troubles = new TroubleSandbox(options, !written.metrics().isEmpty())) {
+      Trouble trouble = troubles.prepare(name);
+      links(troubles.sandbox());
+      return end(
+          troubles.sandbox(), new ScenarioDemo(troubles, screen, keyboard).play(trouble), keep);
+    } catch (IOException | IllegalStateException e) {
+      screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
+      return 1;
+    }
+  }
+
+  private String story(Trouble trouble) {
+    return trouble.story().getOrDefault(messages.language().getLanguage(), "");
+  }
+
+  private int end(Sandbox sandbox, boolean held, boolean keep) {
+    screen.line(messages.text(held ? "held" : "not.held", sandbox.folder()));
+    if (keep) {
+      untilInterrupted();
+    }
+    return held ? 0 : 1;
   }
 
   private int up(Path state, SandboxOptions.Cluster cluster, Optional<AwsScenario> aws) {
@@ -176,13 +229,12 @@ public final class DemoApplication {
   }
 
   private Sandbox started(Path state, SandboxOptions.Cluster cluster) {
-    return Sandbox.start(
-        SandboxOptions.shown(
-                home,
-                state,
-                line -> screen.line(messages.text("progress", line)),
-                screen.language())
-            .on(cluster));
+    return Sandbox.start(options(state).on(cluster));
+  }
+
+  private SandboxOptions options(Path state) {
+    return SandboxOptions.shown(
+        home, state, line -> screen.line(messages.text("progress", line)), screen.language());
   }
 
   private void links(Sandbox sandbox) {

@@ -40,6 +40,10 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language) {
     return new RunText(new RunText.Style(language, color, ZoneId.systemDefault()));
   }
 
+  void check(boolean holds, String key, Object found) {
+    line("  " + messages().text(holds ? "holds" : "broken") + "  " + messages().text(key, found));
+  }
+
   void line(String text) {
     out.println(CommandName.in(text));
   }

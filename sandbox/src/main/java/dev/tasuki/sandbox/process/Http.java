@@ -15,6 +15,21 @@ public final class Http {
 
   private Http() {}
 
+  /** Posts JSON, and throws unless the answer is 200. */
+  public static void post(String url, String json) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url))
+            .timeout(Duration.ofSeconds(30))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    HttpResponse<String> answer =
+        CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+    if (answer.statusCode() != 200) {
+      throw new IllegalStateException(url + " answers " + answer.body());
+    }
+  }
+
   /** Whether a GET is answered with status 200; a refused connection is a no. */
   public static boolean ok(String url) {
     HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build();

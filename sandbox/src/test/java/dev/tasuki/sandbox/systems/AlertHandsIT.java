@@ -13,19 +13,16 @@ import dev.tasuki.outbound.StepMarks;
 import dev.tasuki.outbound.SystemRequest;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.tools.NeededTool;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a real Alertmanager, and the same on the sandbox's stand-in, which keeps the two alike. */
 final class AlertHandsIT {
-  private static final String ADDRESS = "127.0.0.1:" + Ports.free();
+  private static final int PORT = Ports.free();
+  private static final String ADDRESS = "127.0.0.1:" + PORT;
   private static final String ODD = "a\"b\\n,c=~.*} \n日本語";
 
   @TempDir static Path folder;
@@ -47,25 +45,9 @@ final class AlertHandsIT {
   @BeforeAll
   static void start() throws IOException {
     Path program = NeededTool.fetch("Alertmanager", ToolsCache::fetchAlertmanager).get();
-    Path settings =
-        Files.writeString(
-            folder.resolve("settings.yml"),
-            "{ route: { receiver: none }, receivers: [ { name: none } ] }");
-    List<String> command =
-        List.of(
-            "sh",
-            "-c",
-            "cd \"${0%/*}\" && exec \"$0\" \"$@\"",
-            program.toString(),
-            "--config.file=" + settings,
-            "--storage.path=" + folder,
-            "--web.listen-address=" + ADDRESS,
-            "--cluster.listen-address=");
     server =
-        ChildProcess.start(
-                new ChildProcess.Launch(
-                    "alertmanager", command, new TreeMap<>(), folder.resolve("log")))
-            .awaitReady(Duration.ofMinutes(1), () -> Http.ok("http://" + ADDRESS + "/-/ready"));
+        MonitoringServers.alertmanager(
+            program, folder, PORT, "{ route: { receiver: none }, receivers: [ { name: none } ] }");
   }
 
   private SystemRequest request(String method, String path) {

@@ -1,0 +1,130 @@
+package dev.tasuki.e2e.library;
+
+import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.catalogue.aws.operation.AwsOperation;
+import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.iam.IdentityRights;
+import dev.tasuki.iam.LeastRights;
+import dev.tasuki.iam.RequestText;
+import dev.tasuki.iam.ResourceArns;
+import dev.tasuki.iam.Wildcards;
+import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.aws.AwsRequest;
+import dev.tasuki.sandbox.controlplane.RealCluster;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Compares what a worker asks from now on with what {@code tasuki permissions} gives a runbook. */
+final class RequestedRights {
+  private final Sandbox sandbox;
+  private final RealCluster cluster;
+  private final CheckedRunbook runbook;
+  private final LeastRights aws;
+  private final Set<AwsRequest> earlier = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  RequestedRights(Sandbox sandbox, CheckedRunbook runbook) {
+    this.sandbox = sandbox;
+    this.cluster = (RealCluster) sandbox.kubernetes();
+    this.runbook = runbook;
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+    this.aws =
+        new LeastRights(
+            configuration,
+            configuration.accounts().firstEntry().getValue(),
+            List.of(runbook.pin()));
+    earlier.addAll(sandbox.aws().requests());
+    cluster.requestedRights().clear();
+  }
+
+  /** What the API server refused, and what the policy of the role that signed does not allow. */
+  List<String> denied() {
+    return Stream.concat(
+            cluster.requestedRights().entrySet().stream()
+                .filter(right -> !right.getValue())
+                .map(Map.Entry::getKey),
+            requests()
+                .flatMap(
+                    request ->
+                        actions(request)
+                            .filter(action -> !allowed(request, action))
+                            .map(action -> action.action() + " as " + caller(request))))
+        .distinct()
+        .toList();
+  }
+
+  SortedSet<String> used() {
+    SortedSet<String> used = new TreeSet<>(cluster.requestedRights().keySet());
+    requests().flatMap(RequestedRights::actions).forEach(action -> used.add(action.action()));
+    return used;
+  }
+
+  /** What the identities that change are given and did not use. */
+  List<String> unusedToChange() {
+    Set<String> used = used();
+    return Stream.concat(
+            ClusterRoles.of(runbook.calls()).change().stream()
+                .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource())),
+            aws.change().direct().stream().flatMap(statement -> statement.actions().stream()))
+        .filter(right -> !used.contains(right))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Another runbook that the same alert started has sessions of another name. */
+  private Stream<AwsRequest> requests() {
+    return sandbox.aws().requests().stream()
+        .filter(request -> !earlier.contains(request) && !request.service().equals("sts"))
+        .filter(
+            request ->
+                !caller(request).contains("@")
+                    || caller(request).contains("/" + runbook.definition().id() + "."));
+  }
+
+  private String caller(AwsRequest request) {
+    return sandbox.aws().caller(request);
+  }
+
+  private static Stream<AwsOperation.IamAction> actions(AwsRequest request) {
+    String service =
+        Map.of("config", "configservice", "s3", "s3api")
+            .getOrDefault(request.service(), request.service());
+    return AwsServices.find(request.service())
+        .orElseGet(() -> AwsServices.of(service))
+        .operation(request.action())
+        .iam()
+        .stream();
+  }
+
+  /** Resources are compared where the parameters name them. */
+  private boolean allowed(AwsRequest request, AwsOperation.IamAction action) {
+    IdentityRights identity =
+        caller(request).contains("/tasuki-change/")
+            ? aws.change()
+            : caller(request).contains("/tasuki-read/") ? aws.read() : aws.worker();
+    List<String> given =
+        identity.direct().stream()
+            .filter(statement -> statement.actions().contains(action.action()))
+            .flatMap(statement -> statement.resources().stream())
+            .toList();
+    return !given.isEmpty()
+        && new ResourceArns("aws", request.region(), request.account())
+            .of(action, RequestText.in(Json.tree(request.parameters()))).stream()
+                .filter(arn -> !arn.endsWith("*"))
+                .allMatch(arn -> given.stream().anyMatch(pattern -> Wildcards.fits(pattern, arn)));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.tasuki.e2e.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.library.Library;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.trouble.PlayedTrouble;
+import dev.tasuki.sandbox.trouble.Trouble;
+import dev.tasuki.sandbox.trouble.TroubleFiles;
+import dev.tasuki.sandbox.trouble.TroubleSandbox;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Each trouble is mended on real parts, with the worker killed once, under the least roles of its
+ * runbook. {@code -Dtasuki.troubles=db,node} chooses some.
+ */
+@ExtendWith(NeedsAControlPlane.class)
+final class TroublesIT {
+  private static final String SAMPLE = "node";
+
+  @TempDir private static Path folder;
+  @AutoClose private static TroubleSandbox troubles;
+
+  @BeforeAll
+  static void start() throws IOException {
+    troubles = sandbox(folder);
+  }
+
+  static TroubleSandbox sandbox(Path folder) throws IOException {
+    Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
+    return new TroubleSandbox(
+        SandboxOptions.quiet(home, folder.resolve("troubles")).on(SandboxOptions.Cluster.REAL),
+        true);
+  }
+
+  static List<String> chosen() {
+    String usual =
+        Boolean.getBoolean("tasuki.kill-matrix") ? String.join(",", TroubleFiles.names()) : SAMPLE;
+    return List.of(System.getProperty("tasuki.troubles", usual).split(","));
+  }
+
+  @ParameterizedTest
+  @MethodSource("chosen")
+  void itsRunbookMendsIt(String name) throws IOException {
+    assertMended(troubles, name);
+  }
+
+  static void assertMended(TroubleSandbox troubles, String name) throws IOException {
+    Trouble trouble = troubles.prepare(name);
+    CheckedRunbook runbook =
+        Library.load(List.of(), StandardCatalogue.get()).find(trouble.runbook()).orElseThrow();
+    troubles.allow(List.of(runbook));
+    RequestedRights rights = new RequestedRights(troubles.sandbox(), runbook);
+
+    PlayedTrouble played =
+        troubles.play(
+            trouble,
+            (key, arguments) -> System.out.println(name + ": " + key + " " + List.of(arguments)));
+
+    RunView end = played.end();
+    String steps =
+        end.steps().stream()
+            .map(step -> "%s %s %s%n".formatted(step.path(), step.state().word(), step.detail()))
+            .collect(Collectors.joining());
+    System.out.println(steps + name + ": unused " + rights.unusedToChange());
+    assertThat(played.broken())
+        .as("%s %s %s; denied: %s", end.now(), end.wrong(), played.changes(), rights.denied())
+        .isEmpty();
+    assertThat(rights.denied()).as("asked for, and not in the roles").isEmpty();
+  }
+}

@@ -1,0 +1,5 @@
+/** Whole runs of the shipped runbooks. Begin with {@link dev.tasuki.e2e.library.TroublesIT}. */
+@NullMarked
+package dev.tasuki.e2e.library;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package dev.tasuki.sandbox.trouble;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.api.AnswerRequest;
+import dev.tasuki.api.CommandRequest;
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.api.RunPage;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.StarterApi;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The people of a trouble: jiro starts runs and fills in forms; hanako and taro approve. */
+final class OnCallPeople {
+  private final Sandbox sandbox;
+  private final Set<String> taken = new TreeSet<>();
+
+  OnCallPeople(Sandbox sandbox) {
+    this.sandbox = sandbox;
+  }
+
+  /** Gives the run's id. */
+  String start(String runbook, String target, SortedMap<String, Object> parameters, String mode) {
+    StartRequest request =
+        new StartRequest(
+            runbook,
+            Optional.of(target),
+            parameters,
+            Optional.of(mode),
+            Optional.of("tasuki demo"),
+            Optional.empty());
+    StarterApi.Answer answer =
+        sandbox.api().post("/api/v1/runs", sandbox.person(DemoPerson.JIRO), Json.write(request));
+    if (answer.status() != 202) {
+      throw new IllegalStateException(answer.body());
+    }
+    return Json.read(answer.body(), JsonNode.class).path("id").asText();
+  }
+
+  /** Empty while no worker answers. */
+  Optional<RunPage> look(String run) {
+    StarterApi.Answer answer = sandbox.api().get(path(run), sandbox.person(DemoPerson.HANAKO));
+    return accepted(answer)
+        ? Optional.of(Json.read(answer.body(), RunPage.class))
+        : Optional.empty();
+  }
+
+  void approve(String run, RunView.Question gate) {
+    String person =
+        gate.approved().contains(DemoPerson.HANAKO) ? DemoPerson.TARO : DemoPerson.HANAKO;
+    Optional<String> typed = Optional.of(gate.confirm()).filter(name -> !name.isEmpty());
+    send(
+        run,
+        "decisions",
+        person,
+        click ->
+            new DecisionRequest(
+                gate.gate(),
+                gate.revision(),
+                gate.digest(),
+                Verdict.APPROVE,
+                "",
+                click,
+                typed,
+                false));
+  }
+
+  void fillIn(String run, RunView.Form form, SortedMap<String, Object> fields) {
+    List<Integer> ticked = IntStream.rangeClosed(1, form.checklist().size()).boxed().toList();
+    send(
+        run,
+        "answers",
+        DemoPerson.JIRO,
+        click -> new AnswerRequest(form.path(), form.revision(), fields, ticked, click));
+  }
+
+  void sayThatItHappened(String run, RunView.Held step) {
+    send(
+        run,
+        "commands",
+        DemoPerson.HANAKO,
+        click ->
+            new CommandRequest(
+                step.path(), step.revision(), WayOn.DONE, false, "tasuki demo", click));
+  }
+
+  /** Frees the run's locks, and undoes nothing. */
+  void abort(String run) {
+    send(
+        run,
+        "commands",
+        DemoPerson.HANAKO,
+        click -> new CommandRequest("", 0, WayOn.ABORT, false, "tasuki demo", click));
+  }
+
+  /** Sends it unless the starter has taken it before. The same request is the same click. */
+  private void send(String run, String route, String person, Function<String, Object> request) {
+    String click =
+        UUID.nameUUIDFromBytes((run + person + request.apply("")).getBytes(StandardCharsets.UTF_8))
+            .toString();
+    if (!taken.contains(click)
+        && accepted(
+            sandbox
+                .api()
+                .post(
+                    path(run) + "/" + route,
+                    sandbox.person(person),
+                    Json.write(request.apply(click))))) {
+      taken.add(click);
+    }
+  }
+
+  /** False for an answer after which one looks at the run again. */
+  private static boolean accepted(StarterApi.Answer answer) {
+    if (answer.status() / 100 == 4 && answer.status() != 409) {
+      throw new IllegalStateException(answer.body());
+    }
+    return answer.status() < 300;
+  }
+
+  private static String path(String run) {
+    return "/api/v1/runs/" + URLEncoder.encode(run, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.tasuki.sandbox.trouble;
+
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.standin.Effect;
+import java.util.List;
+
+/**
+ * What came of a trouble.
+ *
+ * @param end the last run
+ * @param changes counted at the cluster and at AWS
+ */
+public record PlayedTrouble(RunView end, List<Effect> changes, List<PlayCheck> checks) {
+  /** One thing that has to hold; the key is one of the demo's messages. */
+  public record PlayCheck(String key, boolean holds, String found) {}
+
+  public List<PlayCheck> broken() {
+    return checks.stream().filter(check -> !check.holds()).toList();
+  }
+}

@@ -1,0 +1,260 @@
+package dev.tasuki.sandbox.trouble;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.api.RunPage;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Mode;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.ChangingRequest;
+import dev.tasuki.sandbox.standin.Effect;
+import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.trial.TrialAlert;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One trouble from its alert to its end, with the worker killed in the middle of a change. */
+final class TroublePlay {
+  private static final Duration GLANCE = Duration.ofMillis(700);
+
+  /** How long an unattended run may stay at the same steps. */
+  private static final Duration STANDSTILL = Duration.ofMinutes(3);
+
+  /** Requests that are writes by their name, and only look or log in. */
+  private static final Pattern ONLY_LOOKS =
+      Pattern.compile(
+          "sts:.*|\\w+ jobs|.*:(StartQuery|StopQuery|Simulate|Lookup|Generate|\\w+NetworkInsights).*");
+
+  private final Sandbox sandbox;
+  private final TroubleServers servers;
+  private final Trouble trouble;
+  private final TroubleAudience audience;
+  private final ArrangedTrouble arranged;
+  private final OnCallPeople people;
+  private final Instant began = Instant.now();
+  private final List<PlayedTrouble.PlayCheck> checks = new ArrayList<>();
+  private final List<Barrier> barriers = new ArrayList<>();
+  private Optional<TrialAlert> firing = Optional.empty();
+  private String killedAt = "";
+  private String inDoubt = "";
+
+  TroublePlay(Sandbox sandbox, TroubleServers servers, Trouble trouble, TroubleAudience audience) {
+    this.sandbox = sandbox;
+    this.servers = servers;
+    this.trouble = trouble;
+    this.audience = audience;
+    this.arranged = new ArrangedTrouble(sandbox, trouble);
+    this.people = new OnCallPeople(sandbox);
+  }
+
+  PlayedTrouble play() {
+    arranged.bringAbout();
+    servers.serve(arranged);
+    check("trouble", !arranged.unmended().isEmpty(), "");
+    barriers.add(
+        sandbox
+            .kubernetes()
+            .hold(
+                request -> request.changing() && killsAt(request.verb() + " " + request.resource()),
+                Moment.AFTER_EFFECT));
+    barriers.add(
+        sandbox
+            .aws()
+            .hold(
+                request -> request.changing() && killsAt(request.operation()),
+                Moment.AFTER_EFFECT));
+    try {
+      RunView run = follow(firstRun());
+      if (run.mode() == Mode.DIAGNOSE) {
+        check(
+            "diagnosis",
+            run.state().good() && changes().isEmpty(),
+            Integer.toString(changes().size()));
+        audience.tell("finding", run.now());
+        if (run.state().good()) {
+          run = execute(run);
+        }
+      }
+      checkEnd(run);
+      return new PlayedTrouble(run, changes(), List.copyOf(checks));
+    } finally {
+      barriers.forEach(Barrier::release);
+      firing.ifPresent(servers::resolve);
+    }
+  }
+
+  private String firstRun() {
+    if (trouble.alert().isEmpty()) {
+      return people.start(
+          trouble.runbook(),
+          trouble.target().orElse(sandbox.clusterName()),
+          filled(trouble.params()),
+          "diagnose");
+    }
+    JsonNode written = arranged.values().fill(trouble.alert().get());
+    if (written.path("source").asText("alertmanager").equals("alertmanager")) {
+      written.withObject("/labels").putIfAbsent("cluster", TextNode.valueOf(sandbox.clusterName()));
+    }
+    TrialAlert alert = TroubleFiles.alert(written);
+    firing = Optional.of(alert);
+    audience.tell("fires", written.path("name").asText(), alert.source());
+    List<String> runs = servers.fire(alert);
+    return runs.stream()
+        .filter(id -> id.startsWith(trouble.runbook() + ":"))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("the alert started only " + runs));
+  }
+
+  private RunView execute(RunView diagnosis) {
+    if (!trouble.finding().isEmpty() && audience.readsEnglish()) {
+      List<String> parts = trouble.finding().stream().map(arranged.values()::text).toList();
+      check(
+          "finding", parts.stream().allMatch(diagnosis.now()::contains), String.join("; ", parts));
+    }
+    SortedMap<String, Object> parameters = new TreeMap<>(diagnosis.parameters());
+    parameters.putAll(filled(trouble.params()));
+    audience.tell("executes", DemoPerson.JIRO, trouble.runbook());
+    return follow(
+        people.start(trouble.runbook(), diagnosis.target().name(), parameters, "execute"));
+  }
+
+  /** Until the run has ended or, with nobody attending, cannot go on. */
+  private RunView follow(String id) {
+    audience.tell("run", id, sandbox.temporalPage(id));
+    Optional<RunView> last = Optional.empty();
+    Instant moved = Instant.now();
+    while (audience.attends() || moved.plus(STANDSTILL).isAfter(Instant.now())) {
+      Await.pause(GLANCE);
+      keepTheWorldGoing();
+      Optional<RunPage> page = people.look(id);
+      if (page.isEmpty()) {
+        continue;
+      }
+      audience.show(page.get());
+      RunView run = page.get().view();
+      if (run.state().ended()) {
+        return run;
+      }
+      if (last.isEmpty() || !states(last.get()).equals(states(run))) {
+        moved = Instant.now();
+      }
+      last = Optional.of(run);
+      if (!answer(run) && !audience.attends()) {
+        break;
+      }
+    }
+    people.abort(id);
+    return last.orElseThrow(() -> new IllegalStateException("no worker shows " + id));
+  }
+
+  private void keepTheWorldGoing() {
+    if (killedAt.isEmpty() && barriers.stream().anyMatch(Barrier::reached)) {
+      sandbox.killWorker();
+      barriers.forEach(Barrier::drop);
+      killedAt =
+          changes().stream()
+              .map(TroublePlay::operation)
+              .filter(this::killsAt)
+              .findFirst()
+              .orElse("-");
+      audience.tell("killed.at", killedAt);
+      sandbox.startWorker();
+      audience.tell("restarted");
+    }
+    servers.check();
+    arranged.control();
+    if (firing.isPresent() && !killedAt.isEmpty() && arranged.unmended().isEmpty()) {
+      servers.resolve(firing.get());
+      firing = Optional.empty();
+    }
+  }
+
+  /** False if the run is held for something else than the answer that the kill lost. */
+  private boolean answer(RunView run) {
+    if (!run.questions().isEmpty() && audience.approves()) {
+      people.approve(run.id(), run.questions().getFirst());
+    }
+    for (RunView.Form form : run.forms()) {
+      people.fillIn(run.id(), form, filled(Optional.ofNullable(trouble.forms().get(form.path()))));
+    }
+    for (RunView.Held held : run.held()) {
+      if (held.unknown() && !killedAt.isEmpty() && inDoubt.isEmpty()) {
+        inDoubt = held.path();
+        audience.tell("happened", DemoPerson.HANAKO, inDoubt);
+      }
+      if (!held.unknown() || !held.path().equals(inDoubt)) {
+        return false;
+      }
+      people.sayThatItHappened(run.id(), held);
+    }
+    return true;
+  }
+
+  private void checkEnd(RunView run) {
+    check("done", run.state().word().equals(trouble.outcome().orElse("done")), run.state().word());
+    check("interrupted", killedAt.length() > 1, killedAt);
+    var _ =
+        Await.until(
+            Duration.ofSeconds(run.state().good() ? 20 : 0),
+            () -> {
+              arranged.control();
+              return arranged.unmended().isEmpty();
+            });
+    List<String> left = arranged.unmended();
+    check("mended", left.isEmpty(), String.join("; ", left));
+    List<Effect> once =
+        changes().stream()
+            .filter(effect -> !trouble.repeats().contains(operation(effect)))
+            .toList();
+    int repeated = once.size() - Set.copyOf(once).size();
+    check("once", repeated == 0, Integer.toString(repeated));
+  }
+
+  private List<Effect> changes() {
+    return Stream.of(sandbox.kubernetes().effects(), sandbox.aws().effects())
+        .flatMap(log -> log.requests().stream())
+        .filter(request -> request.changed() && request.at().isAfter(began))
+        .sorted(Comparator.comparing(ChangingRequest::at))
+        .map(ChangingRequest::effect)
+        .filter(effect -> !ONLY_LOOKS.matcher(operation(effect)).matches())
+        .toList();
+  }
+
+  private boolean killsAt(String operation) {
+    return trouble.killAt().map(operation::equals).orElse(!ONLY_LOOKS.matcher(operation).matches());
+  }
+
+  /** {@code rds:FailoverDBCluster} or {@code patch nodes}. */
+  private static String operation(Effect effect) {
+    return Character.isUpperCase(effect.verb().charAt(0))
+        ? effect.resource() + ":" + effect.verb()
+        : effect.verb() + " " + effect.resource();
+  }
+
+  private static List<StepState> states(RunView run) {
+    return run.steps().stream().map(StepView::state).toList();
+  }
+
+  private SortedMap<String, Object> filled(Optional<? extends JsonNode> fields) {
+    return fields.map(arranged.values()::fill).map(Json::tree).orElseGet(TreeMap::new);
+  }
+
+  private void check(String what, boolean holds, String found) {
+    checks.add(new PlayedTrouble.PlayCheck("check." + what, holds, found));
+  }
+}
