@@ -19,9 +19,14 @@ import java.util.Optional;
  * @param lines by the time of their last pause; of those that are resumed the last {@value
  *     #RESUMED}, so that whoever saw them paused can verify who resumed them
  * @param freezes that were declared and not lifted
+ * @param lifts the last order that lifted a freeze, for the last {@value #FREEZES} names
  */
 public record Switchboard(
-    int revision, Instant begun, List<Line> lines, List<Signed<FreezeRecord>> freezes) {
+    int revision,
+    Instant begun,
+    List<Line> lines,
+    List<Signed<FreezeRecord>> freezes,
+    List<Signed<FreezeRecord>> lifts) {
   /** The name of what nobody signed: the record before this one was lost. */
   public static final String LOST_BY = "tasuki";
 
@@ -35,11 +40,12 @@ public record Switchboard(
   public Switchboard {
     lines = List.copyOf(lines);
     freezes = List.copyOf(freezes);
+    lifts = List.copyOf(lifts);
   }
 
   /** Nothing has ever been paused. */
   public static Switchboard empty(Instant now) {
-    return new Switchboard(0, now, List.of(), List.of());
+    return new Switchboard(0, now, List.of(), List.of(), List.of());
   }
 
   /**
@@ -51,6 +57,7 @@ public record Switchboard(
         Math.toIntExact(now.getEpochSecond() / 60),
         now,
         List.of(new Line(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
+        List.of(),
         List.of());
   }
 
@@ -169,7 +176,7 @@ public record Switchboard(
     next.add(after);
     List<Line> resumed = next.stream().filter(line -> !line.open()).toList();
     resumed.stream().limit(Math.max(0, resumed.size() - RESUMED)).forEach(next::remove);
-    return new Switchboard(revision + 1, begun, next, freezes);
+    return new Switchboard(revision + 1, begun, next, freezes, lifts);
   }
 
   /**
@@ -233,9 +240,18 @@ public record Switchboard(
     List<Signed<FreezeRecord>> next = new ArrayList<>(freezes);
     next.removeIf(
         freeze -> freeze.body().name().equals(order.body().name()) || !on(freeze.body(), now));
+    List<Signed<FreezeRecord>> lifted = new ArrayList<>(lifts);
     if (order.body().declared()) {
       next.add(order);
+    } else {
+      lifted.removeIf(lift -> lift.body().name().equals(order.body().name()));
+      lifted.add(order);
     }
-    return new Switchboard(revision + 1, begun, lines, next);
+    return new Switchboard(
+        revision + 1,
+        begun,
+        lines,
+        next,
+        lifted.subList(Math.max(0, lifted.size() - FREEZES), lifted.size()));
   }
 }

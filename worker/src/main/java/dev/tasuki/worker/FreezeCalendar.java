@@ -30,25 +30,28 @@ final class FreezeCalendar {
   private final List<Freeze> configured;
   private final Verifier verifier;
   private final InstantSource clock;
+  private final FreezeMemory declared;
 
   FreezeCalendar(List<Freeze> configured, Verifier verifier, InstantSource clock) {
     this.configured = List.copyOf(configured);
     this.verifier = verifier;
     this.clock = clock;
+    this.declared = new FreezeMemory(verifier);
   }
 
   /** A freeze that is on, and when it ends; {@link Instant#MAX} for when it is lifted. */
   record On(Freeze freeze, Instant until) {}
 
+  /** All freezes, now that this board has been read. */
   List<Freeze> all(Switchboard board) {
-    Stream<Freeze> declared = board.freezes().stream().map(signed -> Freeze.of(signed.body()));
-    return Stream.concat(configured.stream(), declared).toList();
+    return Stream.concat(configured.stream(), declared.believe(board, clock.instant()).stream())
+        .toList();
   }
 
   /** The freeze that keeps somebody from changing something in a place now. */
-  Optional<On> stopping(Switches.Change change, Target place, Switchboard board) {
+  Optional<On> stopping(Switches.Change change, Target place, List<Freeze> freezes) {
     Instant now = clock.instant();
-    return all(board).stream()
+    return freezes.stream()
         .filter(freeze -> freeze.covers(place))
         .flatMap(freeze -> freeze.endIfOn(now).map(until -> new On(freeze, until)).stream())
         .filter(on -> !passed(change, on.freeze(), now))

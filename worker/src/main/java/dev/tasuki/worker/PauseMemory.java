@@ -39,13 +39,7 @@ final class PauseMemory {
   }
 
   /** What is paused as far as this worker is concerned. */
-  record Believed(Switchboard board, List<Pause> paused) {
-    Believed {
-      paused = List.copyOf(paused);
-    }
-  }
-
-  synchronized Believed believe(Switchboard board) {
+  synchronized List<Pause> believe(Switchboard board) {
     SortedMap<String, Pause> now = new TreeMap<>();
     board.paused().forEach(pause -> now.put(key(pause), pause));
     List<Pause> before = new ArrayList<>(open.values());
@@ -66,7 +60,7 @@ final class PauseMemory {
     }
     doubted.retainAll(now.keySet());
     open.putAll(now);
-    return new Believed(board, List.copyOf(now.values()));
+    return List.copyOf(now.values());
   }
 
   private static String key(Pause pause) {

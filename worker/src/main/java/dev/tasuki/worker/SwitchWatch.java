@@ -49,7 +49,9 @@ final class SwitchWatch implements Switches, AutoCloseable {
   /**
    * @param from when it was asked for
    */
-  private record Seen(PauseMemory.Believed board, long from) {}
+  private record Seen(Believed board, long from) {}
+
+  private record Believed(int revision, List<Pause> paused, List<Freeze> freezes) {}
 
   /**
    * A watch that does not look by itself yet.
@@ -97,28 +99,27 @@ final class SwitchWatch implements Switches, AutoCloseable {
   }
 
   /** What is known since the given moment, or is looked at now. */
-  private synchronized PauseMemory.Believed look(long since) {
+  private synchronized Believed look(long since) {
     Optional<Seen> known = seen.filter(s -> s.from() - since >= 0);
     if (known.isPresent()) {
       return known.get().board();
     }
     long from = nanos.getAsLong();
     Switchboard read = source.read();
-    PauseMemory.Believed board = memory.believe(read);
+    Believed board = new Believed(read.revision(), memory.believe(read), freezes.all(read));
     seen = Optional.of(new Seen(board, from));
     return board;
   }
 
   /** All freezes, with those that are declared at this moment. */
   List<Freeze> freezes() {
-    return freezes.all(lookNow(nanos.getAsLong()).board());
+    return lookNow(nanos.getAsLong()).freezes();
   }
 
   @Override
   public void check(Change change) {
     long now = nanos.getAsLong();
-    Optional<PauseMemory.Believed> fresh =
-        seen.filter(s -> now - s.from() <= OLDEST_NANOS).map(Seen::board);
+    Optional<Believed> fresh = seen.filter(s -> now - s.from() <= OLDEST_NANOS).map(Seen::board);
     if (fresh.filter(board -> refusal(board, change).isEmpty()).isEmpty()) {
       refusal(lookNow(now), change)
           .ifPresent(
@@ -128,9 +129,9 @@ final class SwitchWatch implements Switches, AutoCloseable {
     }
   }
 
-  private Optional<SwitchedOff> refusal(PauseMemory.Believed board, Change change) {
+  private Optional<SwitchedOff> refusal(Believed board, Change change) {
     ActionCall call = change.call();
-    int revision = board.board().revision();
+    int revision = board.revision();
     Optional<SwitchedOff> pause =
         stopping(board, call)
             .map(p -> SwitchedOff.paused(revision, p.inWords() + ". To go on: " + p.resume()));
@@ -139,7 +140,7 @@ final class SwitchWatch implements Switches, AutoCloseable {
     }
     Target place = places.apply(call.target().name()).orElse(call.target());
     return freezes
-        .stopping(change, place, board.board())
+        .stopping(change, place, board.freezes())
         .map(on -> frozen(on.freeze(), on.until(), revision));
   }
 
@@ -161,7 +162,7 @@ final class SwitchWatch implements Switches, AutoCloseable {
                     : String.join(", ", freeze.approvers()) + " may let this pass"));
   }
 
-  private PauseMemory.Believed lookNow(long now) {
+  private Believed lookNow(long now) {
     try {
       return look(now);
     } catch (RunbookException e) {
@@ -175,7 +176,7 @@ final class SwitchWatch implements Switches, AutoCloseable {
     }
   }
 
-  private Optional<Pause> stopping(PauseMemory.Believed board, ActionCall call) {
+  private Optional<Pause> stopping(Believed board, ActionCall call) {
     return board.paused().stream().filter(pause -> covers(pause, call)).findFirst();
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.configuration.Freeze;
+import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.CommandRecord;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -262,6 +264,45 @@ final class SwitchWatchTest {
     passes(RUN, PROD);
   }
 
+  @Test
+  void aFreezeThatWasSeenEndsOnlyByALaterSignedOrder() {
+    board = board.withFreeze(KEYS.signer().sign(declared(true)), Instant.EPOCH);
+    passes(RUN, Target.none());
+
+    board = Switchboard.empty(Instant.EPOCH);
+    stops(RUN, PROD, "the freeze audit (quiet)");
+    for (Signed<FreezeRecord> order :
+        List.of(
+            OTHERS.signer().sign(declared(false)),
+            KEYS.signer().sign(changed(declared(false), "at", Instant.EPOCH)),
+            OTHERS.signer().sign(changed(declared(true), "targets", List.of("dev"))))) {
+      board = board.withFreeze(order, Instant.EPOCH);
+      stops(RUN, PROD, "the freeze audit (quiet)");
+    }
+
+    board = board.withFreeze(KEYS.signer().sign(declared(false)), Instant.EPOCH);
+    passes(RUN, PROD);
+  }
+
+  @Test
+  void aFreezeWithABadSignatureLetsNobodyPass() {
+    FreezeRecord open = changed(declared(true), "approvers", List.of("@sre"));
+    Switches.Change change =
+        new Switches.Change(passed(KEYS, call(RUN, PROD), "ken", "@sre"), false, true, "ichiro");
+
+    board = board.withFreeze(OTHERS.signer().sign(open), Instant.EPOCH);
+    assertThatThrownBy(() -> watch.check(change)).hasMessageContaining("the freeze audit (TSK321)");
+
+    board = board.withFreeze(KEYS.signer().sign(open), Instant.EPOCH);
+    watch.check(change);
+  }
+
+  private static FreezeRecord changed(FreezeRecord freeze, String field, Object value) {
+    SortedMap<String, Object> fields = Json.tree(freeze);
+    fields.put(field, value);
+    return Json.convert(fields, FreezeRecord.class);
+  }
+
   private static FreezeRecord declared(boolean on) {
     return new FreezeRecord(
         "audit",
@@ -273,6 +314,6 @@ final class SwitchWatchTest {
         new Person("ken", List.of()),
         "quiet",
         "c",
-        Instant.EPOCH);
+        Instant.EPOCH.plusSeconds(on ? 0 : 1));
   }
 }
