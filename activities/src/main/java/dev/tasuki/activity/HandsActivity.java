@@ -22,6 +22,7 @@ import io.temporal.activity.ActivityInfo;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowException;
 import io.temporal.common.converter.EncodedValues;
+import io.temporal.common.converter.RawValue;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -91,7 +92,8 @@ public final class HandsActivity implements DynamicActivity {
     String action = ActivityNames.actionOf(name);
     Optional<Hand<?, ?>> hand = hands.find(action);
     if (hand.isEmpty()) {
-      throw failures.map(hands.missing(action), new FailureMapper.Progress(name, false, false));
+      throw failures.map(
+          missing(action, arguments), new FailureMapper.Progress(name, false, false));
     }
     return run(hand.get(), name, context, arguments);
   }
@@ -160,11 +162,21 @@ public final class HandsActivity implements DynamicActivity {
     }
   }
 
+  /** A failure is proven only for a call that was read. */
+  private RuntimeException missing(String action, EncodedValues arguments) {
+    try {
+      var _ = arguments.get(0, RawValue.class);
+      return hands.missing(action);
+    } catch (RunbookException e) {
+      return e;
+    }
+  }
+
   private ActionCall call(Hand<?, ?> hand, String name, EncodedValues arguments) {
     try {
       return arguments.get(0, ActionCall.class);
     } catch (RunbookException e) {
-      // The payload store did not give it out.
+      // It is not proven, or the payload store did not give it out.
       throw failures.map(
           e, new FailureMapper.Progress(name, hand.contract().risk().changes(), false));
     }
@@ -231,7 +243,7 @@ public final class HandsActivity implements DynamicActivity {
         call,
         proven,
         new TemporalHeartbeats(
-            context.getWorkflowClient().newActivityCompletionClient(), info.getTaskToken()),
+            context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
         pass,
         new LineReports(line -> tell(call, line, context), System::nanoTime),
         info.getStartToCloseTimeout(),

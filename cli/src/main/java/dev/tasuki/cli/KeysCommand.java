@@ -1,5 +1,6 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.signature.HistoryKey;
 import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,12 +42,21 @@ final class KeysCommand extends CommandGroup {
         description = "Makes a reviewer's key, which signs bundles of runbooks (tasuki bundle).")
     boolean reviewing;
 
+    @Option(
+        names = "--history",
+        description =
+            "Makes a key that starters and workers share, to prove and encrypt what Temporal keeps.")
+    boolean history;
+
     @Override
     ExitCode execute() throws IOException {
+      if (history && reviewing) {
+        throw new CliException(ExitCode.WRONG_USAGE, text("keys.one-kind"));
+      }
       String name =
           id.orElseGet(
               () ->
-                  (reviewing ? "reviewer-" : "starter-")
+                  (history ? "history-" : reviewing ? "reviewer-" : "starter-")
                       + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
       if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
         throw new CliException(ExitCode.WRONG_USAGE, text("keys.id", name));
@@ -54,6 +64,11 @@ final class KeysCommand extends CommandGroup {
       Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
       if (Files.exists(target)) {
         throw new CliException(ExitCode.NO, text("new.exists", target));
+      }
+      if (history) {
+        SecretFile.write(target, HistoryKey.newText());
+        terminal().print(text("keys.history", target) + "\n\nkeys:\n" + historyLines(name, target));
+        return ExitCode.DONE;
       }
       SigningKeys keys = SigningKeys.make(name);
       SecretFile.write(target, keys.privateText());
@@ -83,5 +98,17 @@ final class KeysCommand extends CommandGroup {
             - { id: %s, public: "%s" }
         """
         .formatted(name, target, name, publicText);
+  }
+
+  /** What a new history key is to tasuki.yml, below {@code keys}. */
+  static String historyLines(String name, Path target) {
+    return """
+        history:
+          current: %1$s
+          known:
+            - { id: %1$s, key: "file:%2$s" }
+        """
+        .formatted(name, target)
+        .indent(2);
   }
 }

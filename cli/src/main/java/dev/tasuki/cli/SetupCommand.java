@@ -5,12 +5,15 @@ import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.installation.Program;
 import dev.tasuki.run.RunAttribute;
+import dev.tasuki.signature.HistoryKey;
 import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +86,8 @@ final class SetupCommand extends ConfiguredCommand {
       SigningKeys made = SigningKeys.make(id);
       SecretFile.folder(folder);
       SecretFile.write(key, made.privateText());
-      Files.writeString(lines, KeysCommand.starterLines(id, key, made.publicText()));
+      Files.writeString(
+          lines, KeysCommand.starterLines(id, key, made.publicText()) + historyKey(folder));
       created.add(folder.toString());
       tell("setup.key.made", key);
     } else if (Files.exists(lines)) {
@@ -94,6 +98,16 @@ final class SetupCommand extends ConfiguredCommand {
     }
     tell("setup.key.lines", file);
     terminal().print("\n" + Files.readString(lines) + "\n");
+  }
+
+  /** Nothing runs yet, so proofs are required from the beginning. */
+  private String historyKey(Path folder) throws IOException {
+    Path key = folder.resolve("history.key");
+    if (!Files.exists(key)) {
+      SecretFile.write(key, HistoryKey.newText());
+    }
+    Instant now = terminal().clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    return KeysCommand.historyLines("history-1", key) + "    required-from: " + now + "\n";
   }
 
   private void folder(Path folder, boolean secret) throws IOException {

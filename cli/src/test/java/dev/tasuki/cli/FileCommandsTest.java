@@ -2,12 +2,15 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.checkup.HistoryCheckup;
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -82,5 +85,32 @@ class FileCommandsTest {
     assertThat(CommandRun.of(Map.of(), command).code).isEqualTo(1);
     assertThat(Files.readString(file)).isEqualTo(before);
     assertThat(CommandRun.of(Map.of(), "keys", "new", "--id", "No Id").code).isEqualTo(2);
+  }
+
+  @Test
+  void theLinesOfANewHistoryKeyFitAndMistakesInThemAreNamed() throws IOException {
+    Path file = folder.resolve("history.key");
+    CommandRun made =
+        CommandRun.of(
+            Map.of(), "keys", "new", "--history", "--id", "h1", "--file", file.toString());
+    String lines = made.out.substring(made.out.indexOf("keys:"));
+    Path configuration = Files.writeString(folder.resolve("tasuki.yml"), lines);
+    Keys keys =
+        ConfigurationReader.read(configuration, new TreeMap<>())
+            .configuration()
+            .orElseThrow()
+            .keys();
+    HistoryCheckup doctor = new HistoryCheckup(keys, Secrets.of(Map.of()), Locale.ENGLISH);
+
+    assertThat(made.out).doesNotContain(Files.readString(file).strip());
+    assertThat(doctor.look().getFirst().line()).contains("proves by h1/", "refuses nothing");
+    Files.writeString(file, "a short password");
+    assertThat(doctor.look().getFirst().line()).contains("not 32 bytes").doesNotContain("password");
+
+    Files.writeString(
+        configuration,
+        lines.replace("current: h1", "current: h2") + "      - { id: h1, key: env:KEY }\n");
+    assertThat(ConfigurationReader.read(configuration, new TreeMap<>()).text(Locale.ENGLISH))
+        .contains("\"h2\" is retired, or is not under known", "\"h1\" stands twice");
   }
 }

@@ -15,11 +15,13 @@ import java.util.SortedMap;
  * @param verifying public keys of starters by id, in base64; several while they are rotated
  * @param reviewing public keys of those who sign bundles of runbooks, likewise; none of them is a
  *     starter's
+ * @param history shared by starters and workers, for what Temporal keeps
  */
 public record Keys(
     Optional<Signing> signing,
     SortedMap<String, String> verifying,
-    SortedMap<String, String> reviewing) {
+    SortedMap<String, String> reviewing,
+    Optional<HistorySettings> history) {
   public Keys {
     verifying = TasukiConfiguration.sorted(verifying);
     reviewing = TasukiConfiguration.sorted(reviewing);

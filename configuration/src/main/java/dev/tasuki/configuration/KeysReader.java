@@ -8,7 +8,9 @@ import dev.tasuki.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Reads {@code keys}: by which starters and reviewers sign, and everybody checks. */
 final class KeysReader {
@@ -25,7 +27,47 @@ final class KeysReader {
   static Keys keys(Binder in) {
     SortedMap<String, String> verifying = publicKeys(in, "verifying", new TreeMap<>());
     SortedMap<String, String> reviewing = publicKeys(in, "reviewing", verifying);
-    return new Keys(in.optional("signing", one -> signing(one, verifying)), verifying, reviewing);
+    return new Keys(
+        in.optional("signing", one -> signing(one, verifying)),
+        verifying,
+        reviewing,
+        in.optional("history", KeysReader::history));
+  }
+
+  private static HistorySettings history(Binder in) {
+    SortedSet<String> ids = new TreeSet<>();
+    List<HistorySettings.Known> known =
+        in.list("known", "a key of known", one -> historyKey(one, ids));
+    Optional<String> current = in.required("current", ID);
+    if (current.isPresent()
+        && known.stream()
+            .noneMatch(key -> key.id().equals(current.get()) && key.retiredFrom().isEmpty())) {
+      in.refuse(
+          "current",
+          "the history key \"%s\" is retired, or is not under known".formatted(current.get()),
+          "name a key under known that has no retired-from");
+    }
+    return new HistorySettings(
+        current.orElse(""),
+        known,
+        in.value("required-from", ValueForms::instant),
+        in.yaml().word("encrypt", AccessReader.BOOLEANS).orElse(false));
+  }
+
+  private static HistorySettings.Known historyKey(Binder in, SortedSet<String> ids) {
+    Optional<String> id = in.required("id", ID);
+    if (id.isPresent() && !ids.add(id.get())) {
+      refuseTwice(in, idPlace(in), id.get(), "known");
+    }
+    return new HistorySettings.Known(
+        id.orElse(""), secret(in), in.value("retired-from", ValueForms::instant));
+  }
+
+  private static void refuseTwice(Binder in, Place place, String id, String list) {
+    in.refuse(
+        place,
+        "the key \"%s\" stands twice under %s".formatted(id, list),
+        "an id stands for one key; a new key gets a new id");
   }
 
   private static SortedMap<String, String> publicKeys(
@@ -40,10 +82,7 @@ final class KeysReader {
             "make the reviewers a key of their own: tasuki keys new --reviewing");
       }
       if (known.putIfAbsent(key.id(), key.text()) != null) {
-        in.refuse(
-            key.place(),
-            "the key \"%s\" stands twice under %s".formatted(key.id(), list),
-            "an id stands for one key; a new key gets a new id");
+        refuseTwice(in, key.place(), key.id(), list);
       }
     }
     return known;
@@ -77,9 +116,11 @@ final class KeysReader {
           "the key \"%s\" signs, and nothing under verifying knows it".formatted(id.get()),
           "add its public half under keys.verifying: workers refuse what they cannot check");
     }
-    return new Signing(
-        id.orElse(""),
-        in.required("key", ValueForms.secret("key")).orElse(new SecretReference("")));
+    return new Signing(id.orElse(""), secret(in));
+  }
+
+  private static SecretReference secret(Binder in) {
+    return in.required("key", ValueForms.secret("key")).orElse(new SecretReference(""));
   }
 
   private static Place idPlace(Binder in) {

@@ -71,6 +71,7 @@ final class ArchitectureTest {
   };
   private static final String[] WORKFLOWS = {
     "dev.tasuki.breaker..",
+    "dev.tasuki.history..",
     "dev.tasuki.interpreter..",
     "dev.tasuki.lock..",
     "dev.tasuki.memory..",

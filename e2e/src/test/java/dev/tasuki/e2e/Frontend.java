@@ -3,9 +3,18 @@ package dev.tasuki.e2e;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.enums.v1.CommandType;
 import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.api.history.v1.WorkflowExecutionSignaledEventAttributes;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
+import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueResponse;
+import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
+import io.temporal.api.workflowservice.v1.SignalWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -18,7 +27,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Temporal as somebody has it who holds the namespace and nothing else of ours. */
 final class Frontend implements AutoCloseable {
@@ -54,16 +66,29 @@ final class Frontend implements AutoCloseable {
     try {
       Path file = Files.createTempFile("tasuki-forged-", ".json");
       Files.writeString(file, Json.write(input));
+      Said said =
+          said(
+              Stream.concat(Stream.of(arguments), Stream.of("--input-file", file.toString()))
+                  .toArray(String[]::new));
+      Files.delete(file);
+      return said;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the input", e);
+    }
+  }
+
+  /** {@code temporal …}. */
+  Said said(String... arguments) {
+    try {
       List<String> command = new ArrayList<>(List.of(binary.toString()));
       command.addAll(List.of(arguments));
-      command.addAll(List.of("--address", address, "--input-file", file.toString()));
+      command.addAll(List.of("--address", address));
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (!process.waitFor(60, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException("temporal does not end: " + command);
       }
-      Files.delete(file);
       return new Said(process.exitValue(), text);
     } catch (IOException e) {
       throw new UncheckedIOException("temporal cannot be started", e);
@@ -118,5 +143,61 @@ final class Frontend implements AutoCloseable {
   @Override
   public void close() {
     stubs.shutdownNow();
+  }
+
+  /** Sends a signal of some history again, with its header. */
+  void signal(String run, String name, WorkflowExecutionSignaledEventAttributes copy) {
+    var _ =
+        stubs
+            .blockingStub()
+            .signalWorkflowExecution(
+                SignalWorkflowExecutionRequest.newBuilder()
+                    .setNamespace("default")
+                    .setWorkflowExecution(execution(run))
+                    .setSignalName(name)
+                    .setHeader(copy.getHeader())
+                    .setInput(copy.getInput())
+                    .build());
+  }
+
+  /** While no worker runs: takes the run's next workflow task, and schedules activities by it. */
+  void interpret(String run, List<Map.Entry<String, Payload>> calls) {
+    TaskQueue queue = TaskQueue.newBuilder().setName(TaskQueues.DEFAULT).build();
+    client.newUntypedWorkflowStub(run).signal("wake");
+    PollWorkflowTaskQueueResponse task;
+    do {
+      task =
+          stubs
+              .blockingStub()
+              .pollWorkflowTaskQueue(
+                  PollWorkflowTaskQueueRequest.newBuilder()
+                      .setNamespace("default")
+                      .setTaskQueue(queue)
+                      .build());
+    } while (!task.getWorkflowExecution().getWorkflowId().equals(run) || task.hasQuery());
+    var done =
+        RespondWorkflowTaskCompletedRequest.newBuilder()
+            .setNamespace("default")
+            .setTaskToken(task.getTaskToken());
+    for (Map.Entry<String, Payload> call : calls) {
+      var activity =
+          done.addCommandsBuilder()
+              .setCommandType(CommandType.COMMAND_TYPE_SCHEDULE_ACTIVITY_TASK)
+              .getScheduleActivityTaskCommandAttributesBuilder();
+      activity
+          .setActivityId(UUID.randomUUID().toString())
+          .setTaskQueue(queue)
+          .getInputBuilder()
+          .addPayloads(call.getValue());
+      activity.getActivityTypeBuilder().setName(call.getKey());
+      activity.getStartToCloseTimeoutBuilder().setSeconds(60);
+      activity.getHeartbeatTimeoutBuilder().setSeconds(30);
+      activity.getRetryPolicyBuilder().setMaximumAttempts(1);
+    }
+    var _ = stubs.blockingStub().respondWorkflowTaskCompleted(done.build());
+  }
+
+  private static WorkflowExecution execution(String run) {
+    return WorkflowExecution.newBuilder().setWorkflowId(run).build();
   }
 }

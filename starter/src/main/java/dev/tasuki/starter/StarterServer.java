@@ -3,6 +3,7 @@ package dev.tasuki.starter;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.signature.Signer;
+import dev.tasuki.starter.codec.WebUiOrigin;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.text.BodyLimit;
 import io.micronaut.context.ApplicationContext;
@@ -40,6 +41,8 @@ public final class StarterServer implements AutoCloseable {
   public static StarterServer start(
       TasukiConfiguration configuration, Secrets secrets, Runbooks runbooks, Clock clock) {
     Signer signer = configuration.keys().signer(secrets);
+    // A key that cannot be read stops the start, and not the first request.
+    var _ = configuration.keys().history().map(keys -> keys.resolve(secrets));
     ApplicationContext context =
         ApplicationContext.builder()
             .properties(properties(configuration))
@@ -84,7 +87,7 @@ public final class StarterServer implements AutoCloseable {
 
   private static Map<String, Object> properties(TasukiConfiguration configuration) {
     TasukiConfiguration.Listen listen = configuration.starter();
-    Map<String, Object> properties = new TreeMap<>();
+    Map<String, Object> properties = new TreeMap<>(WebUiOrigin.properties(configuration));
     properties.put("micronaut.application.name", "tasuki-starter");
     properties.put("micronaut.server.host", listen.host());
     properties.put("micronaut.server.port", listen.port());

@@ -1,23 +1,21 @@
 package dev.tasuki.starter;
 
+import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.namespace.Namespace;
-import dev.tasuki.payload.PayloadFolder;
-import dev.tasuki.payload.PayloadStore;
+import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.SearchableNamespace;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflow.NamespaceAttributes;
-import dev.tasuki.workflow.TasukiData;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.RpcRetryOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
@@ -46,13 +44,19 @@ final class TemporalBeans {
   }
 
   @Singleton
-  WorkflowClient client(WorkflowServiceStubs stubs, TasukiConfiguration configuration) {
-    Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
+  HistoryProtection protection(TasukiConfiguration configuration, Secrets secrets, Audit audit) {
+    return HistoryProtection.of(
+        configuration, secrets, (run, why) -> audit.refused("history", "temporal", run, why));
+  }
+
+  @Singleton
+  WorkflowClient client(
+      WorkflowServiceStubs stubs, TasukiConfiguration configuration, HistoryProtection protection) {
     return WorkflowClient.newInstance(
         stubs,
-        WorkflowClientOptions.newBuilder()
+        protection
+            .clientOptions()
             .setNamespace(configuration.temporal().namespace())
-            .setDataConverter(TasukiData.converter(store))
             .setIdentity("tasuki-starter")
             .build());
   }

@@ -346,7 +346,8 @@ final class StarterFixture implements AutoCloseable {
     return new Keys(
         Optional.of(new Keys.Signing(KEYS.id(), new SecretReference("env:STARTER_KEY"))),
         new TreeMap<>(Map.of(KEYS.id(), KEYS.publicText())),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   private static TasukiConfiguration.Integration integration(String name, String start) {

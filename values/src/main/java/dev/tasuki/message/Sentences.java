@@ -48,6 +48,7 @@ public final class Sentences {
                 "sentences",
                 "runs",
                 "hands",
+                "histories",
                 "awsactions",
                 "calls",
                 "probes",

@@ -109,6 +109,10 @@ public enum RunbookError {
       "A call does not come from the run that the starter started; nothing done."),
   APPROVAL_UNPROVEN(
       "TSK323", DENIED, "The signed decisions do not allow this change; nothing was changed."),
+  VALUE_UNPROVEN(
+      "TSK339",
+      DENIED,
+      "No history key proves a signal, call or answer in Temporal; it does not count."),
   BUNDLE_REFUSED(
       "TSK324",
       DENIED,

@@ -2,24 +2,30 @@ package dev.tasuki.worker;
 
 import com.uber.m3.tally.RootScopeBuilder;
 import com.uber.m3.tally.Scope;
+import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.namespace.Namespace;
-import dev.tasuki.payload.PayloadFolder;
-import dev.tasuki.payload.PayloadStore;
-import dev.tasuki.workflow.TasukiData;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.common.reporter.MicrometerClientStatsReporter;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connections to Temporal. Nothing connects before it is used. */
 @Factory
 final class TemporalClients {
+  private static final Logger LOG = LoggerFactory.getLogger(TemporalClients.class);
   private static final long REPORT_SECONDS = 10;
 
   /** Is never closed: closing it would close Micronaut's registry with it. */
@@ -37,14 +43,32 @@ final class TemporalClients {
         Namespace.connection(configuration.temporal()).setMetricsScope(scope).build());
   }
 
+  /** The same refusal is journalled once a minute, so that nobody floods the journal by it. */
   @Singleton
-  WorkflowClient client(WorkflowServiceStubs stubs, TasukiConfiguration configuration) {
-    Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
+  HistoryProtection protection(
+      TasukiConfiguration configuration, Secrets secrets, Optional<Journal> journal) {
+    return HistoryProtection.of(
+        configuration,
+        secrets,
+        (run, why) -> {
+          Instant now = Instant.now();
+          String text = why.error().id() + ": " + why.getMessage();
+          LOG.warn("{} (run \"{}\")", text, JournalEntry.line(run));
+          var _ =
+              journal
+                  .orElse(Journal.NONE)
+                  .report(
+                      JournalEntry.of("refusal", now, "", text, Map.of("code", why.error().id()))
+                          .about(run, "")
+                          .once(text + now.truncatedTo(ChronoUnit.MINUTES)));
+        });
+  }
+
+  @Singleton
+  WorkflowClient client(
+      WorkflowServiceStubs stubs, TasukiConfiguration configuration, HistoryProtection protection) {
     return WorkflowClient.newInstance(
         stubs,
-        WorkflowClientOptions.newBuilder()
-            .setNamespace(configuration.temporal().namespace())
-            .setDataConverter(TasukiData.converter(store))
-            .build());
+        protection.clientOptions().setNamespace(configuration.temporal().namespace()).build());
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.lock.FairLock;
 import dev.tasuki.memory.Remembering;
 import dev.tasuki.review.ReviewOfRun;
@@ -39,6 +40,7 @@ final class TemporalWorkers {
   WorkerFactory workers(
       TasukiConfiguration configuration,
       WorkflowClient client,
+      HistoryProtection protection,
       HandsActivity hands,
       Verifier verifier,
       WorkerCounts counts) {
@@ -47,6 +49,7 @@ final class TemporalWorkers {
         WorkerFactory.newInstance(
             client,
             WorkerFactoryOptions.newBuilder()
+                .setWorkerInterceptors(protection.workerInterceptors())
                 .setWorkflowCacheSize(cached)
                 .setMaxWorkflowThreadCount(cached + SPARE_THREADS)
                 .setUsingVirtualWorkflowThreads(true)

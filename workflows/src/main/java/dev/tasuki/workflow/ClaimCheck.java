@@ -36,6 +36,7 @@ final class ClaimCheck implements PayloadCodec {
   private static final String WHOLE_MARK = "tasuki-whole";
 
   private final Optional<PayloadStore> store;
+  private final PayloadEncryption encryption;
 
   /** What is here has been in the store: it is neither read nor written again. */
   private final RecentPayloads recent;
@@ -45,7 +46,8 @@ final class ClaimCheck implements PayloadCodec {
    *
    * @param recentBytes what is kept in memory of the values used last
    */
-  ClaimCheck(Optional<PayloadStore> store, long recentBytes) {
+  ClaimCheck(Optional<PayloadStore> store, long recentBytes, PayloadEncryption encryption) {
+    this.encryption = encryption;
     this.store = store;
     this.recent = new RecentPayloads(recentBytes);
   }
@@ -62,7 +64,7 @@ final class ClaimCheck implements PayloadCodec {
 
   @Override
   public List<Payload> decode(List<Payload> payloads) {
-    return payloads.stream().map(this::decoded).toList();
+    return payloads.stream().map(encryption::decrypted).map(this::decoded).toList();
   }
 
   private Payload encoded(Payload payload) {
@@ -86,7 +88,9 @@ final class ClaimCheck implements PayloadCodec {
                               + " tasuki.yml of starter and worker"
                           : "")));
     }
-    return new StoredPayload(put(store.get(), value.getData()), bytes).insteadOf(value);
+    Payload stored = encryption.forStore(value);
+    return new StoredPayload(put(store.get(), stored.getData()), stored.getData().size())
+        .insteadOf(stored);
   }
 
   private String put(PayloadStore into, ByteString data) {
@@ -110,7 +114,7 @@ final class ClaimCheck implements PayloadCodec {
     if (data.size() != reference.bytes()) {
       throw new DataConverterException("is no reference to a stored value: its size is another");
     }
-    return StoredPayload.restored(payload, data);
+    return encryption.decrypted(StoredPayload.restored(payload, data));
   }
 
   private ByteString read(StoredPayload reference) {
@@ -169,7 +173,7 @@ final class ClaimCheck implements PayloadCodec {
   }
 
   /** To clients and activities an exception, to workflow code an error. */
-  private static RunbookException trouble(RunbookException e) {
+  static RunbookException trouble(RunbookException e) {
     if (WorkflowUnsafe.isWorkflowThread()) {
       throw new PayloadTrouble(e);
     }

@@ -62,6 +62,15 @@ final class Failures {
               !neverStarted,
               Optional.empty(),
               Optional.empty());
+      // It has no proof, and the hand may still be at work.
+      case DataConverterException unproven ->
+          new CallFailure(
+              RunbookError.OUTCOME_UNKNOWN,
+              String.valueOf(unproven.getMessage()),
+              false,
+              true,
+              Optional.empty(),
+              Optional.empty());
       case TimeoutFailure timeout -> timedOut(timeout, neverStarted);
       case null, default ->
           new CallFailure(

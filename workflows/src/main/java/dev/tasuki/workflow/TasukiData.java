@@ -9,6 +9,7 @@ import io.temporal.common.converter.CodecDataConverter;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.payload.codec.PayloadCodec;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,14 +31,30 @@ public final class TasukiData {
 
   static DataConverter converter(Optional<PayloadStore> store, long recentBytes) {
     return new CodecDataConverter(
-        DefaultDataConverter.newDefaultInstance()
-            .withPayloadConverterOverrides(new ViewsWhole(Json.mapper())),
-        List.of(new ClaimCheck(store, recentBytes)));
+        json(),
+        List.of(new ClaimCheck(store, recentBytes, new PayloadEncryption(Optional.empty()))));
   }
 
   /** Where there is no store: what a store would have to give fails clearly. */
   public static DataConverter converter() {
     return converter(Optional.empty());
+  }
+
+  /** Whether a value is encrypted, or stands for one in the store. */
+  public static boolean isHidden(Payload value) {
+    return PayloadEncryption.isEncrypted(value)
+        || StoredPayload.encodingOf(value).equals(StoredPayload.ENCODING);
+  }
+
+  /** The first half of a converter: between values and JSON. */
+  public static DataConverter json() {
+    return DefaultDataConverter.newDefaultInstance()
+        .withPayloadConverterOverrides(new ViewsWhole(Json.mapper()));
+  }
+
+  /** The second half: stores large values, and reads what is stored or encrypted. */
+  public static PayloadCodec storing(Optional<PayloadStore> store, PayloadEncryption encryption) {
+    return new ClaimCheck(store, RECENT_BYTES, encryption);
   }
 
   /** What a query answers stands in no history, and would fill a store with each look at it. */

@@ -87,7 +87,9 @@ final class ClaimCheckTest {
   @Test
   void aReferenceIsNotReplacedByOneToItself() {
     Payload payload = sent(data, LARGE);
-    assertThat(new ClaimCheck(Optional.of(store), 0).encode(List.of(payload)))
+    assertThat(
+            new ClaimCheck(Optional.of(store), 0, new PayloadEncryption(Optional.empty()))
+                .encode(List.of(payload)))
         .containsExactly(payload);
   }
 
@@ -112,7 +114,9 @@ final class ClaimCheckTest {
   @Test
   void aViewIsNotStoredEachTimeThatSomebodyLooks() {
     Payload marked = ClaimCheck.whole(sent(NONE, LARGE));
-    assertThat(new ClaimCheck(Optional.of(store), 0).encode(List.of(marked)))
+    assertThat(
+            new ClaimCheck(Optional.of(store), 0, new PayloadEncryption(Optional.empty()))
+                .encode(List.of(marked)))
         .containsExactly(sent(NONE, LARGE));
     assertThat(store.puts).hasValue(0);
   }
@@ -120,7 +124,10 @@ final class ClaimCheckTest {
   @Test
   void onlyJsonIsReplaced() {
     Payload bytes = sent(NONE, LARGE.getBytes(StandardCharsets.UTF_8));
-    assertThat(new ClaimCheck(Optional.of(store), 0).encode(List.of(bytes))).containsExactly(bytes);
+    assertThat(
+            new ClaimCheck(Optional.of(store), 0, new PayloadEncryption(Optional.empty()))
+                .encode(List.of(bytes)))
+        .containsExactly(bytes);
   }
 
   @Test

@@ -102,12 +102,15 @@ abstract class OnTestServer {
   }
 
   static TestWorkflowEnvironment environment(int cache, DataConverter data) {
-    TestEnvironmentOptions.Builder options =
+    return environment(
         TestEnvironmentOptions.newBuilder()
             .setWorkflowClientOptions(
                 WorkflowClientOptions.newBuilder().setDataConverter(data).build())
             .setWorkerFactoryOptions(
-                InProcessTemporal.workers().setWorkflowCacheSize(cache).build());
+                InProcessTemporal.workers().setWorkflowCacheSize(cache).build()));
+  }
+
+  static TestWorkflowEnvironment environment(TestEnvironmentOptions.Builder options) {
     options.registerSearchAttribute(RunTags.KEY.getName(), RunTags.KEY.getValueType());
     RunAttributes.ALL.forEach(
         key -> options.registerSearchAttribute(key.getName(), key.getValueType()));
@@ -211,8 +214,13 @@ abstract class OnTestServer {
 
   private static void replay(WorkflowExecutionHistory history, DataConverter data)
       throws Exception {
+    replayAndClose(history, environment(600, data));
+  }
+
+  static void replayAndClose(WorkflowExecutionHistory history, TestWorkflowEnvironment other)
+      throws Exception {
     String id = history.getWorkflowExecution().getWorkflowId();
-    try (TestWorkflowEnvironment other = environment(600, data)) {
+    try (other) {
       WorkflowReplayer.replayWorkflowExecution(
           WorkflowExecutionHistory.fromJson(history.toJson(false), id),
           register(other.newWorker("replay", PATIENT), new Verifier(new TreeMap<>())));

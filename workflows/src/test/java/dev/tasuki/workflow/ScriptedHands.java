@@ -9,6 +9,7 @@ import dev.tasuki.attempt.Canceller;
 import dev.tasuki.attempt.EvidenceReference;
 import dev.tasuki.attempt.EvidenceRequest;
 import dev.tasuki.attempt.GatePolicy;
+import dev.tasuki.attempt.GateRequest;
 import dev.tasuki.attempt.LockAnswer;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.Look;
@@ -86,6 +87,7 @@ final class ScriptedHands implements DynamicActivity {
     String name = Activity.getExecutionContext().getInfo().getActivityType();
     ApplicationFailure failure = failing.remove(name);
     if (name.equals(ActivityNames.GATE_POLICY)) {
+      var _ = arguments.get(0, GateRequest.class);
       return new GatePolicy(List.of(List.of("@sre")), Duration.ofMinutes(30), Duration.ofHours(1));
     }
     if (name.equals(ActivityNames.LOCK)) {

@@ -34,7 +34,7 @@ final class TeamServers implements AutoCloseable {
   private final Path folder;
   private final Sandbox sandbox;
   private final ReleasedBuild release;
-  private final String keys;
+  private String keys;
   private final Deque<ChildProcess> started = new ArrayDeque<>();
 
   TeamServers(Path home, Path folder, Sandbox sandbox, ReleasedBuild release) throws IOException {
@@ -50,6 +50,11 @@ final class TeamServers implements AutoCloseable {
   /** A folder of runbooks, which {@code tasuki.yml} names. */
   Path runbooks() throws IOException {
     return Files.createDirectories(folder.resolve("runbooks"));
+  }
+
+  /** For the processes that start from now on. */
+  void addToKeys(String lines) {
+    keys += lines;
   }
 
   /** Where large values are. */

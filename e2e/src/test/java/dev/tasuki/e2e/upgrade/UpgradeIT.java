@@ -2,13 +2,17 @@ package dev.tasuki.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -24,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class UpgradeIT {
   /** A fifth of them may be ill at once before a run refuses. */
   private static final int NODES = 60;
+
+  /** In which the calls end that were made without a proof. */
+  private static final Duration ROLL_OUT = Duration.ofMinutes(2);
 
   @Test
   void whatTheReleaseLeftOpenGoesOnUnderThisVersionAndEachChangeHappensOnce(
@@ -44,12 +51,21 @@ final class UpgradeIT {
       open.loseRequests();
       open.click();
       ChildProcess second = team.releasedWorker("released-worker-2");
-      var _ = team.worker("worker");
+      ChildProcess worker = team.worker("worker");
       Recovery between = Recovery.ofSomeNode(sandbox);
       String run = between.begin();
       TeamServers.stop(second);
-      var _ = team.starter("starter");
+      ChildProcess plain = team.starter("starter");
       TeamServers.stop(starter);
+
+      // Later the team switches proofs and encryption on, with all those runs still open.
+      TeamServers.stop(plain);
+      TeamServers.stop(worker);
+      Instant required = Instant.now().plus(ROLL_OUT);
+      team.addToKeys(HistoryLines.of(sandbox, required, true, "history-1"));
+      var _ = team.worker("encrypting-worker");
+      var _ = team.starter("encrypting-starter");
+      assertThat(Await.until(ROLL_OUT, () -> Instant.now().isAfter(required))).isTrue();
 
       open.finish();
       between.assertReplacedOnce(between.awaitEnd(run));

@@ -4,6 +4,7 @@ import dev.tasuki.checkup.AlertsCheckup;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.CheckupReport;
 import dev.tasuki.checkup.Checkups;
+import dev.tasuki.checkup.HistoryCheckup;
 import dev.tasuki.checkup.KeysCheckup;
 import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.checkup.PolicyCheckup;
@@ -57,6 +58,7 @@ public final class StarterDoctorApplication {
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));
+    all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
     all.add(new RunbooksCheckup(configuration, language));
     all.add(new PolicyCheckup(configuration, language));

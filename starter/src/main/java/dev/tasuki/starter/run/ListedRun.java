@@ -2,6 +2,7 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
@@ -124,7 +125,7 @@ record ListedRun(WorkflowExecutionMetadata run) {
       return Optional.ofNullable(
               run.<Waiting[]>getMemo(RunMemo.WAITING, Waiting[].class, Waiting[].class))
           .map(List::of);
-    } catch (DataConverterException e) {
+    } catch (DataConverterException | RunbookException e) {
       LOG.warn("what {} waits for cannot be read", id());
       return Optional.empty();
     }
@@ -184,7 +185,7 @@ record ListedRun(WorkflowExecutionMetadata run) {
   private Optional<String> memo(String name) {
     try {
       return Optional.ofNullable(run.<String>getMemo(name, String.class, String.class));
-    } catch (DataConverterException e) {
+    } catch (DataConverterException | RunbookException e) {
       LOG.warn("{} has a \"{}\" in its memo that is no text", id(), name);
       return Optional.empty();
     }

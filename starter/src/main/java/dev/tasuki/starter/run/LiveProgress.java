@@ -5,8 +5,8 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.workflow.v1.PendingActivityInfo;
+import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +23,11 @@ final class LiveProgress {
   private LiveProgress() {}
 
   /** The view, with that line on the step that runs; as it was if no attempt has said anything. */
-  static RunView in(RunView view, List<PendingActivityInfo> pending) {
+  static RunView in(RunView view, List<PendingActivityInfo> pending, DataConverter data) {
     List<StepView> steps = new ArrayList<>(view.steps());
     String now = view.now();
     for (PendingActivityInfo activity : pending) {
-      Optional<String> line = line(activity);
+      Optional<String> line = line(activity, data);
       for (int i = 0; line.isPresent() && i < steps.size(); i++) {
         StepView step = steps.get(i);
         if (step.state() == StepState.RUNNING
@@ -40,14 +40,13 @@ final class LiveProgress {
     return view.withProgress(now, steps);
   }
 
-  private static Optional<String> line(PendingActivityInfo activity) {
+  private static Optional<String> line(PendingActivityInfo activity, DataConverter data) {
     if (!activity.hasHeartbeatDetails()) {
       return Optional.empty();
     }
     try {
       Map<?, ?> details =
-          TasukiData.converter()
-              .fromPayloads(0, Optional.of(activity.getHeartbeatDetails()), Map.class, Map.class);
+          data.fromPayloads(0, Optional.of(activity.getHeartbeatDetails()), Map.class, Map.class);
       return details.get("line") instanceof String line && !line.isBlank()
           ? Optional.of(Bounded.line(line, LONGEST))
           : Optional.empty();

@@ -92,7 +92,7 @@ public final class RunLocks {
       return Optional.ofNullable(
               lock.<LockMemo>getMemo(LockMemo.KEY, LockMemo.class, LockMemo.class))
           .orElse(never);
-    } catch (DataConverterException e) {
+    } catch (DataConverterException | RunbookException e) {
       // Whoever writes to the namespace may have written it.
       LOG.warn("how {} stands cannot be read", lock.getExecution().getWorkflowId());
       return never;

@@ -225,7 +225,10 @@ public final class Runs {
     viewers.check(person, id);
     RunView view;
     try {
-      view = RunLocks.live(LiveProgress.in(temporal.view(id), temporal.attempts(id)), temporal);
+      view =
+          RunLocks.live(
+              LiveProgress.in(temporal.view(id), temporal.attempts(id), temporal.data(id)),
+              temporal);
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NO_WORKER) {
         throw e;

@@ -24,6 +24,8 @@ import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +129,14 @@ public final class TemporalRuns {
         listed.environment().orElseGet(() -> Target.none().environment()),
         listed.mode(),
         found.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+  }
+
+  /** Reads what was written for this run. */
+  DataConverter data(String id) {
+    return client
+        .getOptions()
+        .getDataConverter()
+        .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id));
   }
 
   /** The activities that are under way. */

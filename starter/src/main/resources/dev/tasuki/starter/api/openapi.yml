@@ -208,6 +208,22 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/codec/decode:
+    post:
+      operationId: decodePayloads
+      summary: Temporal's codec protocol. Opens the encrypted and stored values of runs that the caller may view
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/TemporalPayloads" }
+      responses:
+        "200":
+          description: The payloads in the same order; those that were not opened are unchanged
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/TemporalPayloads" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/switches:
     get:
       summary: What is paused
@@ -588,6 +604,15 @@ components:
         heldBack: { type: integer, description: "How often alerts were held back, at least." }
         told: { type: string, format: date-time }
         cooldown: { type: string, format: duration }
+    TemporalPayloads:
+      type: object
+      properties:
+        payloads: { type: array, items: { $ref: "#/components/schemas/TemporalPayload" } }
+    TemporalPayload:
+      type: object
+      properties:
+        metadata: { type: object, additionalProperties: { type: string }, description: Values in base64. }
+        data: { type: string, description: In base64. }
     ClickId:
       type: string
       pattern: "^[!-~]{1,200}$"

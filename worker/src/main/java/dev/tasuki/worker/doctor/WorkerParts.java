@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.checkup.Checkup;
+import dev.tasuki.checkup.HistoryCheckup;
 import dev.tasuki.checkup.KeysCheckup;
 import dev.tasuki.checkup.LeftOut;
 import dev.tasuki.checkup.PayloadCheckup;
@@ -49,6 +50,7 @@ final class WorkerParts implements AutoCloseable {
 
   private final TasukiConfiguration configuration;
   private final Locale language;
+  private final Secrets secrets;
   private final Messages messages;
   private final WorkflowServiceStubs temporal;
   private final ConfiguredAccounts accounts;
@@ -60,6 +62,7 @@ final class WorkerParts implements AutoCloseable {
   WorkerParts(TasukiConfiguration configuration, Secrets secrets, Locale language) {
     this.configuration = configuration;
     this.language = language;
+    this.secrets = secrets;
     this.messages = Messages.of(WorkerParts.class, language);
     this.temporal =
         WorkflowServiceStubs.newServiceStubs(
@@ -81,6 +84,7 @@ final class WorkerParts implements AutoCloseable {
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));
+    all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
     all.add(
         slack

@@ -1,0 +1,409 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.JsonFormat;
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.json.Json;
+import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.workflow.RunOperations;
+import dev.tasuki.workflow.TasukiData;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.Payloads;
+import io.temporal.api.history.v1.HistoryEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs wait at a gate under a history key. While the worker is away, the sandbox's namespace,
+ * database and payload store are written to, each for another run. Then everything starts again
+ * with a new key, and with encryption.
+ */
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ProvenHistoriesIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final String DECODE = "/api/v1/codec/decode";
+  private static final String CORDON = "kubernetes.cordon";
+  private static final String REASON = "a customer has complained";
+
+  private Sandbox sandbox;
+  private Frontend temporal;
+  private Iterator<String> nodes;
+  private String configured;
+
+  /** The node that no run is to touch. */
+  private Recovery other;
+
+  private String honest;
+  private String interpreted;
+  private String editedAnswer;
+  private String editedDecision;
+  private String editedStore;
+  private Path stored;
+  private String storedText;
+
+  @BeforeAll
+  void parkRunsAndWriteBehindTheirBacks(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+      throws Exception {
+    prepare(folder);
+    startWithKeys(false, "history-1");
+    honest = start();
+    interpreted = start();
+    editedAnswer = start();
+    editedDecision = start();
+    editedStore = start();
+    Stream.of(honest, interpreted, editedAnswer, editedStore, editedDecision)
+        .forEach(this::awaitParked);
+    DecisionRequest approval = decision(honest, Verdict.APPROVE);
+    DecisionRequest denial = decision(editedDecision, Verdict.DENY);
+
+    sandbox.killWorker();
+    writeToNamespace();
+    writeToPayloadStore();
+    decide(honest, approval);
+    decide(editedDecision, denial);
+    sandbox.killStarter();
+    sandbox.killTemporal();
+    writeToDatabase();
+    sandbox.startTemporal();
+    startWithKeys(true, "history-1", "history-2");
+  }
+
+  @AfterAll
+  void close() {
+    temporal.close();
+    sandbox.close();
+  }
+
+  private void prepare(Path folder) throws IOException {
+    sandbox =
+        Sandbox.prepare(
+            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")).withNodes(40));
+    temporal = new Frontend(sandbox);
+    nodes =
+        sandbox.kubernetes().nodes().reversed().stream()
+            .map(node -> node.at("/metadata/name").asText())
+            .iterator();
+    other = Recovery.of(sandbox, nodes.next());
+    // So long that each start goes to the payload store.
+    Files.writeString(
+        OwnRunbook.install("two-nodes", folder, sandbox).resolve("two-nodes.yaml"),
+        "summary: " + "A long story. ".repeat(5_000) + "\n",
+        StandardOpenOption.APPEND);
+    configured =
+        Files.readString(sandbox.configuration())
+            .replace(
+                "  may:\n",
+                """
+          may:
+            - { verbs: [view], who: [hanako] }
+            - { verbs: [view], who: [taro], runbooks: [node-replace] }
+        """);
+  }
+
+  private void startWithKeys(boolean encrypt, String... keys) throws IOException {
+    Files.writeString(
+        sandbox.configuration(),
+        configured.replace(
+            "\nkeys:\n", "\nkeys:\n" + HistoryLines.of(sandbox, Instant.EPOCH, encrypt, keys)));
+    sandbox.startApplications();
+  }
+
+  private String start() {
+    return ManualStart.execute(
+        sandbox, "two-nodes", Map.of("node", nodes.next(), "other", other.node()), REASON);
+  }
+
+  private void awaitParked(String run) {
+    assertThat(other.awaitQuestion(run).questions()).isNotEmpty();
+  }
+
+  private DecisionRequest decision(String run, Verdict verdict) {
+    RunView.Question asked = other.awaitQuestion(run).questions().getFirst();
+    return new DecisionRequest(
+        asked.gate(),
+        asked.revision(),
+        asked.digest(),
+        verdict,
+        "so",
+        UUID.randomUUID().toString());
+  }
+
+  /** Without a worker it becomes a signal. */
+  private void decide(String run, DecisionRequest decision) {
+    Recovery.done(sandbox.api().decide(run, sandbox.person(DemoPerson.HANAKO), decision));
+  }
+
+  private void writeToNamespace() {
+    Payload genuine = temporal.activityInput(interpreted, CORDON);
+    Payload.Builder edited = genuine.toBuilder();
+    replace(edited, "\"node\":\"[^\"]+", "\"node\":\"" + other.node());
+    Payload plain =
+        TasukiData.converter()
+            .toPayload(Json.read(edited.getData().toStringUtf8(), JsonNode.class))
+            .orElseThrow();
+    temporal.interpret(
+        interpreted,
+        List.of(
+            Map.entry(CORDON, edited.build()),
+            Map.entry(CORDON, plain),
+            Map.entry("kubernetes.uncordon", genuine),
+            Map.entry(
+                ActivityNames.ANNOUNCE, temporal.activityInput(honest, ActivityNames.ANNOUNCE))));
+  }
+
+  private void writeToDatabase() throws IOException, InterruptedException {
+    int rows =
+        new TemporalDatabase(sandbox)
+            .edit(
+                event -> {
+                  if (event.hasActivityTaskCompletedEventAttributes()
+                      && event.toString().contains(editedAnswer)) {
+                    replace(
+                        event
+                            .getActivityTaskCompletedEventAttributesBuilder()
+                            .getResultBuilder()
+                            .getPayloadsBuilder(0),
+                        "\"changed\":true",
+                        "\"changed\":false");
+                  } else if (event.hasWorkflowExecutionSignaledEventAttributes()
+                      && event.toString().contains(editedDecision)) {
+                    replace(
+                        event
+                            .getWorkflowExecutionSignaledEventAttributesBuilder()
+                            .getInputBuilder()
+                            .getPayloadsBuilder(0),
+                        "\"deny\"",
+                        "\"approve\"");
+                  }
+                });
+    assertThat(rows).isEqualTo(2);
+  }
+
+  private void writeToPayloadStore() throws IOException {
+    String digest =
+        Json.read(temporal.startInput(editedStore).getData().toStringUtf8(), JsonNode.class)
+            .path("stored")
+            .asText()
+            .substring("sha256:".length());
+    stored = sandbox.folder().resolve("evidence").resolve(digest.substring(0, 2)).resolve(digest);
+    storedText = Files.readString(stored);
+    Files.writeString(
+        stored, storedText.replaceAll("\"node\":\"ip-[^\"]+", "\"node\":\"" + other.node()));
+  }
+
+  private static void replace(Payload.Builder value, String pattern, String by) {
+    value.setData(
+        ByteString.copyFromUtf8(value.getData().toStringUtf8().replaceFirst(pattern, by)));
+  }
+
+  private void awaitEvents(String run, int count, String text) {
+    assertThat(
+            Await.until(
+                PATIENCE,
+                () ->
+                    temporal.history(run).stream()
+                            .filter(event -> event.toString().contains(text))
+                            .count()
+                        >= count))
+        .as("%s has %s", run, text)
+        .isTrue();
+  }
+
+  /** Waits until a line of the files in this folder of the sandbox has all these texts. */
+  private void awaitLine(String folder, String... texts) {
+    assertThat(
+            Await.until(
+                PATIENCE,
+                () ->
+                    textOf(folder)
+                        .lines()
+                        .anyMatch(line -> Stream.of(texts).allMatch(line::contains))))
+        .as("%s has %s", folder, List.of(texts))
+        .isTrue();
+  }
+
+  private void assertDone(String run) {
+    assertThat(other.awaitEnd(run).state()).isEqualTo(RunState.DONE);
+    other.assertUntouched();
+  }
+
+  @Test
+  void aParkedRunGoesOnUnderTheNextKey() {
+    assertDone(honest);
+    assertThat(temporal.history(honest).toString()).contains("history-1/", "history-2/");
+  }
+
+  @Test
+  void whoPlaysTheInterpreterCanCallNeitherHandsNorTheEngine() {
+    awaitEvents(interpreted, 4, "type: \"TSK339\"");
+    awaitLine("logs", "TSK339", interpreted, "call tasuki.announce");
+    other.assertUntouched();
+  }
+
+  @Test
+  void anAnswerThatIsEditedInTheDatabaseStopsItsRun() {
+    temporal.client().newUntypedWorkflowStub(editedAnswer).signal("wake");
+    awaitEvents(editedAnswer, 1, "NON_DETERMINISTIC_ERROR");
+    other.assertUntouched();
+  }
+
+  @Test
+  void aDenialThatIsEditedInTheDatabaseApprovesNothing() {
+    awaitLine("logs", "TSK339", editedDecision);
+    assertThat(other.awaitQuestion(editedDecision).questions().getFirst().approved()).isEmpty();
+  }
+
+  @Test
+  void aValueThatIsEditedInThePayloadStoreStopsItsRunUntilItIsPutBack() throws IOException {
+    temporal.client().newUntypedWorkflowStub(editedStore).signal("wake");
+    awaitLine("logs", "TSK506", "is not what was stored");
+
+    Files.writeString(stored, storedText);
+    other.approve(editedStore);
+    assertDone(editedStore);
+  }
+
+  @Test
+  void aWholeRunIsEncryptedAndHearsNoSignalThatIsMadeUpOrCopied() throws IOException {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String run = recovery.alert();
+    awaitParked(run);
+    var news =
+        temporal.history(run).stream()
+            .map(HistoryEvent::getWorkflowExecutionSignaledEventAttributes)
+            .filter(signal -> signal.getSignalName().equals(LockWorkflow.NEWS))
+            .findFirst()
+            .orElseThrow();
+    Payload provenText = temporal.history(run).getFirst().getUserMetadata().getSummary();
+
+    temporal.client().newUntypedWorkflowStub(run).signal(RunOperations.LEAVE, "go");
+    temporal.signal(run, LockWorkflow.NEWS, news);
+    temporal.signal(
+        run,
+        RunOperations.LEAVE,
+        news.toBuilder().setInput(Payloads.newBuilder().addPayloads(provenText)).build());
+    recovery.approve(run);
+
+    recovery.assertReplacedOnce(recovery.awaitEnd(run));
+    Stream.of("value String", "signal lockNews", "signal leave")
+        .forEach(what -> awaitLine("logs", "TSK339", run, what));
+    assertThat(temporal.history(run).toString()).doesNotContain(recovery.instance(), "hanako");
+    SecretSearch.assertNowhere(SecretSearch.configured(sandbox), SecretSearch.places(sandbox));
+  }
+
+  @Test
+  void theCodecServerOpensARunForItsViewersOnly() throws IOException {
+    String run = start();
+    Payload input = temporal.startInput(run);
+    Payload foreign = TasukiData.converter().toPayload("not ours").orElseThrow();
+
+    assertThat(textOf("evidence")).doesNotContain(run);
+    assertThat(decode(DemoPerson.TARO, input)).containsExactly(input);
+    List<Payload> opened = decode(DemoPerson.HANAKO, input, foreign);
+    assertThat(opened.getFirst().getData().toStringUtf8()).contains(REASON);
+    assertThat(opened.getLast()).isEqualTo(foreign);
+    assertThat(sandbox.api().post(DECODE, sandbox.person(DemoPerson.HANAKO), "[1").status())
+        .isEqualTo(400);
+    Frontend.Said shown =
+        temporal.said(
+            "workflow",
+            "show",
+            "--workflow-id",
+            run,
+            "--detailed",
+            "--codec-endpoint",
+            sandbox.starterUrl() + "/api/v1/codec",
+            "--codec-auth",
+            "Bearer " + sandbox.person(DemoPerson.HANAKO).token());
+    assertThat(shown.code()).as(shown.text()).isZero();
+    assertThat(shown.text()).contains(REASON);
+  }
+
+  private List<Payload> decode(String person, Payload... values) throws IOException {
+    StarterApi.Answer answer =
+        sandbox
+            .api()
+            .post(
+                DECODE + "?preserveStorageRefs=true",
+                sandbox.person(person),
+                JsonFormat.printer().print(Payloads.newBuilder().addAllPayloads(List.of(values))));
+    Recovery.done(answer);
+    Payloads.Builder opened = Payloads.newBuilder();
+    JsonFormat.parser().merge(answer.body(), opened);
+    return opened.getPayloadsList();
+  }
+
+  @Test
+  void aBrowserReachesTheCodecServerFromTheWebUiOnlyAndNeedsAToken() throws Exception {
+    String ui = "http://127.0.0.1:" + sandbox.ports().temporalHttp();
+    String allowed = "Access-Control-Allow-Origin";
+
+    assertThat(fromPage("OPTIONS", ui).statusCode()).isEqualTo(200);
+    assertThat(fromPage("OPTIONS", ui).headers().firstValue(allowed)).contains(ui);
+    assertThat(fromPage("OPTIONS", "https://other.example").headers().firstValue(allowed))
+        .isEmpty();
+    assertThat(fromPage("POST", ui).statusCode()).isEqualTo(401);
+  }
+
+  private HttpResponse<Void> fromPage(String method, String origin) throws Exception {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return http.send(
+          HttpRequest.newBuilder(URI.create(sandbox.starterUrl() + DECODE))
+              .method(method, HttpRequest.BodyPublishers.noBody())
+              .header("Origin", origin)
+              .header("Access-Control-Request-Method", "POST")
+              .header(
+                  "Access-Control-Request-Headers",
+                  "authorization,authorization-extras,content-type,x-namespace")
+              .build(),
+          HttpResponse.BodyHandlers.discarding());
+    }
+  }
+
+  private String textOf(String folder) {
+    try (Stream<Path> files = Files.walk(sandbox.folder().resolve(folder))) {
+      StringBuilder text = new StringBuilder();
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        text.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+      return text.toString();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package dev.tasuki.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import io.temporal.api.history.v1.History;
+import io.temporal.api.history.v1.HistoryEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** The SQLite file of a sandbox's Temporal server, while that is stopped. */
+record TemporalDatabase(Sandbox sandbox) {
+  private static final String SQL =
+      """
+      import sqlite3, sys
+      with sqlite3.connect(sys.argv[1]) as database:
+          for statement in sys.stdin:
+              for row in database.execute(statement):
+                  print(*row)
+      """;
+
+  /** Edits the events of all histories, and says how many rows that changed. */
+  int edit(Consumer<HistoryEvent.Builder> change) throws IOException, InterruptedException {
+    List<String> updates = new ArrayList<>();
+    for (String row : execute(List.of("select rowid, hex(data) from history_node"))) {
+      String[] columns = row.split(" ", -1);
+      History before = History.parseFrom(HexFormat.of().parseHex(columns[1]));
+      History.Builder after = before.toBuilder();
+      after.getEventsBuilderList().forEach(change);
+      if (!after.build().equals(before)) {
+        updates.add(
+            "update history_node set data = x'%s' where rowid = %s"
+                .formatted(HexFormat.of().formatHex(after.build().toByteArray()), columns[0]));
+      }
+    }
+    execute(updates);
+    return updates.size();
+  }
+
+  private List<String> execute(List<String> statements) throws IOException, InterruptedException {
+    Path python =
+        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
+            .fetch()
+            .python();
+    Path input = Files.write(sandbox.folder().resolve("statements.sql"), statements);
+    Process process =
+        new ProcessBuilder(
+                python.toString(), "-c", SQL, sandbox.folder().resolve("temporal.db").toString())
+            .redirectInput(input.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String rows = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(rows).isZero();
+    return rows.lines().toList();
+  }
+}

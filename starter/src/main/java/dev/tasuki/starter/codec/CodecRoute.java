@@ -1,0 +1,109 @@
+package dev.tasuki.starter.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.starter.api.ApiAuthentication;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.Runs;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.temporal.api.common.v1.Payloads;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Shows the values of a run to those who may view it. The proof of each value says whose it is.
+ * There is no route that encodes: its callers could prove anything.
+ */
+@Controller("/api/v1/codec")
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class CodecRoute {
+  /** A small request can name many large values; those beyond this stay as they are. */
+  private static final long ANSWER_BYTES = 8L * 1024 * 1024;
+
+  private final HistoryProtection protection;
+  private final Runs runs;
+  private final Journal journal;
+  private final Audit audit;
+  private final Clock clock;
+
+  CodecRoute(HistoryProtection protection, Runs runs, Journal journal, Audit audit, Clock clock) {
+    this.protection = protection;
+    this.runs = runs;
+    this.journal = journal;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /**
+   * A history also holds values of other workflows, so what may not be seen comes back as it was.
+   */
+  @Post("/decode")
+  @Consumes(MediaType.ALL)
+  byte[] decode(HttpRequest<?> request, @Body byte[] body) throws InvalidProtocolBufferException {
+    Person person = ApiAuthentication.personOf(request);
+    Map<String, Boolean> admitted = new TreeMap<>();
+    Payloads.Builder values = read(body);
+    long bytes = 0;
+    for (int i = 0; i < values.getPayloadsCount() && bytes < ANSWER_BYTES; i++) {
+      Optional<HistoryProtection.Hidden> hidden = protection.hidden(values.getPayloads(i));
+      if (hidden.isPresent()
+          && admitted.computeIfAbsent(hidden.get().workflow(), run -> admit(person, run))) {
+        values.setPayloads(i, hidden.get().open().get());
+        bytes += values.getPayloads(i).getSerializedSize();
+      }
+    }
+    return JsonFormat.printer().omittingInsignificantWhitespace().print(values).getBytes(UTF_8);
+  }
+
+  /** One page of the Web UI makes many requests: the journal gets one entry a minute. */
+  private boolean admit(Person person, String run) {
+    if (run.isEmpty() || !runs.mayView(person, run)) {
+      audit.refused(
+          "codec",
+          person.name(),
+          run,
+          new RunbookException(
+              RunbookError.NOT_ALLOWED,
+              "\"%s\" may not read the history of this run".formatted(person.name())));
+      return false;
+    }
+    Instant now = clock.instant();
+    journal.append(
+        JournalEntry.of("codec", now, person.name(), "decode", Map.of())
+            .about(run, "")
+            .once(person.name() + " " + now.truncatedTo(ChronoUnit.MINUTES)));
+    return true;
+  }
+
+  private static Payloads.Builder read(byte[] body) {
+    Payloads.Builder values = Payloads.newBuilder();
+    try {
+      JsonFormat.parser().ignoringUnknownFields().merge(new String(body, UTF_8), values);
+      return values;
+    } catch (InvalidProtocolBufferException e) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG,
+          "the body is no list of Temporal's payloads; send an object with \"payloads\"",
+          e);
+    }
+  }
+}
