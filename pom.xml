@@ -17,6 +17,7 @@
     <module>configuration</module>
     <module>runbook-defs</module>
     <module>protocol</module>
+    <module>journal</module>
     <module>workflows</module>
     <module>aws-services</module>
     <module>activities</module>
@@ -145,6 +146,11 @@
       <dependency>
         <groupId>dev.tasuki</groupId>
         <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>journal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>journal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>workflows</artifactId>
     </dependency>
     <dependency>
@@ -105,10 +109,10 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The starter holds no cloud credentials and none of the hands (docs/architecture.md).</message>
+                  <message>The starter holds no credentials of targets and none of the hands (docs/architecture.md).</message>
                   <excludes>
                     <exclude>dev.tasuki:activities</exclude>
-                    <exclude>software.amazon.awssdk</exclude>
+                    <exclude>dev.tasuki:aws-services</exclude>
                     <exclude>io.fabric8</exclude>
                   </excludes>
                 </bannedDependencies>

@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>journal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>workflows</artifactId>
     </dependency>
     <dependency>

@@ -21,6 +21,9 @@ payloads:                       # evidence and large values: one volume that the
   accessMode: ReadWriteMany
   size: 10Gi
 
+journal:                        # its keys, and S3 or PostgreSQL, stand under config.journal (docs/journal.md)
+  claim: ""                     # for a journal in a folder: an existing PersistentVolumeClaim that all pods can write to
+
 pods:                           # of the starter and every worker, unless these say otherwise
   resources:
     requests: { cpu: 250m, memory: 1Gi }
@@ -36,6 +39,7 @@ pods:                           # of the starter and every worker, unless these 
 starter:
   replicas: 1
   secrets: []                   # names of Secrets; each key is a file, which tasuki.yml names as file:/run/secrets/SECRET/KEY
+  serviceAccountAnnotations: {} # such as a role that may write the journal's bucket, and nothing else
   tlsSecret: ""                 # its certificate, a Secret of type kubernetes.io/tls: the starter takes people's tokens over HTTPS only
   ingress:                      # set its annotations so that it speaks HTTPS to the starter too, once that has a certificate
     enabled: false

@@ -9,6 +9,9 @@
 {{- else if .Values.runbooks.configMap -}}
 {{- $_ := set $own "runbooks" (list "runbooks") -}}
 {{- end -}}
+{{- if (.Values.journal).claim -}}
+{{- $_ := set $own "journal" (dict "folder" "/var/lib/tasuki/journal") -}}
+{{- end -}}
 {{- mustMergeOverwrite (deepCopy .Values.config) $own | toYaml -}}
 {{- end -}}
 

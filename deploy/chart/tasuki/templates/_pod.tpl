@@ -122,6 +122,9 @@ spec:
         - { name: config, mountPath: /etc/tasuki/tasuki.yml, subPath: tasuki.yml, readOnly: true }
         - { name: payloads, mountPath: /var/lib/tasuki/payloads }
         - { name: tmp, mountPath: /tmp }
+        {{- if (.root.Values.journal).claim }}
+        - { name: journal, mountPath: /var/lib/tasuki/journal }
+        {{- end }}
         {{- if .root.Values.runbooks.configMap }}
         - { name: runbooks, mountPath: /etc/tasuki/runbooks, readOnly: true }
         {{- end }}
@@ -138,6 +141,10 @@ spec:
       persistentVolumeClaim: { claimName: {{ include "tasuki.claim" .root }} }
     - name: tmp
       emptyDir: { sizeLimit: 256Mi }
+    {{- with (.root.Values.journal).claim }}
+    - name: journal
+      persistentVolumeClaim: { claimName: {{ . }} }
+    {{- end }}
     {{- if .root.Values.runbooks.configMap }}
     - name: runbooks
       configMap: { name: {{ .root.Values.runbooks.configMap }} }

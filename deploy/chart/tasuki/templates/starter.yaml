@@ -5,6 +5,10 @@ metadata:
   name: {{ $name }}
   labels:
     {{- include "tasuki.labels" (list . "starter") | nindent 4 }}
+  {{- with .Values.starter.serviceAccountAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 ---
 apiVersion: apps/v1

@@ -52,5 +52,7 @@ policy:
 # alerts:                            # POST /alerts/main of the starter
 #   main: { source: alertmanager, tokens: [env:ALERT_TOKEN], targets: [staging], start: diagnose }
 
+# journal:                           # who decided and changed what, for longer than Temporal keeps it: docs/journal.md
+
 # evidence:                          # large values and sealed evidence: one folder for the starter and all workers
 #   folder: /var/lib/tasuki/evidence

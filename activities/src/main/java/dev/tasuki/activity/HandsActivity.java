@@ -7,6 +7,8 @@ import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.json.Json;
 import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.problem.ErrorCategory;
@@ -47,6 +49,7 @@ public final class HandsActivity implements DynamicActivity {
   private final Switches switches;
   private final SetBack setBack;
   private final Answers answers;
+  private final Journal journal;
 
   /**
    * A worker's hands.
@@ -65,7 +68,8 @@ public final class HandsActivity implements DynamicActivity {
       Switches switches,
       List<FailureReader> failures,
       Optional<PayloadStore> store,
-      Optional<Instant> restoredAt) {
+      Optional<Instant> restoredAt,
+      Journal journal) {
     SortedMap<String, EngineActivity<?, ?>> engineByName = new TreeMap<>();
     for (EngineActivity<?, ?> activity : engine) {
       if (engineByName.put(activity.name(), activity) != null) {
@@ -73,6 +77,7 @@ public final class HandsActivity implements DynamicActivity {
       }
     }
     this.hands = hands;
+    this.journal = journal;
     this.engine = Collections.unmodifiableSortedMap(engineByName);
     this.credentials = credentials;
     this.switches = switches;
@@ -136,28 +141,36 @@ public final class HandsActivity implements DynamicActivity {
           }
         };
     try (TemporalAttempt attempt = attempt(call, proven, context, pass)) {
+      AttemptJournal record =
+          new AttemptJournal(journal, hand.contract().name(), attempt, context.getInfo());
       try {
         I input = Inputs.decode(hand.contract(), call.input());
         if (ActivityNames.isLook(name)) {
           return departure.ready(hand.look(input, attempt));
         }
         if (ActivityNames.isProbe(name)) {
-          return departure.ready(answers.reduced(hand.probe(input, attempt), hand, call));
+          return departure.ready(
+              answers.reduced(record.probed(hand.probe(input, attempt)), hand, call));
+        }
+        if (changes) {
+          record.intend();
         }
         ActionAnswer answer = act(hand, input, attempt).audited(attempt.auditIds());
+        record.answered(answer);
         return attempt.sent()
             ? departure.readyAfterChange(answer, attempt)
             : departure.ready(answer);
       } catch (RuntimeException e) {
-        throw failures.map(
-            e,
-            new FailureMapper.Progress(
-                name,
-                changes,
-                attempt.sent(),
-                attempt.auditIds(),
-                attempt.noted(),
-                attempt.untouched()));
+        throw record.failed(
+            failures.map(
+                e,
+                new FailureMapper.Progress(
+                    name,
+                    changes,
+                    attempt.sent(),
+                    attempt.auditIds(),
+                    attempt.noted(),
+                    attempt.untouched())));
       }
     }
   }
@@ -224,6 +237,8 @@ public final class HandsActivity implements DynamicActivity {
             name,
             info.getWorkflowId(),
             refused.getMessage());
+        SignedEntries.refused(
+            journal, Objects.requireNonNullElse(info.getWorkflowId(), ""), refused);
       }
       throw failures.map(e, new FailureMapper.Progress(name, changes, false));
     }

@@ -18,6 +18,7 @@ import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.hands.SystemHands;
 import dev.tasuki.hands.TypedAwsHands;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.drain.ChangedDrains;
 import dev.tasuki.kubernetes.node.ChangedNodes;
@@ -192,7 +193,8 @@ class ChangedTargetTest {
             _ -> {},
             List.of(),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            Journal.NONE));
     return TEMPORAL.call(scene.hand().contract().name(), call, ActionAnswer.class);
   }
 

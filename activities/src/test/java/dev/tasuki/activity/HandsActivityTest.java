@@ -12,6 +12,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.temporal.api.common.v1.Payload;
@@ -79,7 +80,8 @@ class HandsActivityTest {
               _ -> {},
               List.of(),
               Optional.empty(),
-              Optional.empty()),
+              Optional.empty(),
+              Journal.NONE),
           sending);
 
   private void refused(ActionCall call, RunbookError error) {

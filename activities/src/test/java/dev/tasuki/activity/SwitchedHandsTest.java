@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.attempt.Standstill;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,8 @@ class SwitchedHandsTest {
               change -> switches.check(change),
               List.of(),
               Optional.empty(),
-              Optional.empty()));
+              Optional.empty(),
+              Journal.NONE));
 
   private Standstill stoppedAt(int check) {
     AtomicInteger checks = new AtomicInteger();

@@ -1,11 +1,15 @@
 package dev.tasuki.bench;
 
 import dev.tasuki.workflow.RunbookWorkflow;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
- * Measures, and writes Markdown: {@code bench/run [compare|changes|growth|all] [rounds] [runs]}.
+ * Measures, and writes Markdown: {@code bench/run [compare|changes|growth|all] [rounds] [runs]},
+ * {@code bench/run journal ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year RUNS FOLDER}.
  */
 public final class BenchApplication {
   private static final List<Integer> SIZES = List.of(500, 1000, 2500, 5000);
@@ -17,9 +21,13 @@ public final class BenchApplication {
   private BenchApplication() {}
 
   /** What to measure, how many rounds, how many runs in a segment. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     Locale.setDefault(Locale.ROOT);
     String what = arguments.length > 0 ? arguments[0] : "all";
+    if (what.equals("year")) {
+      System.out.println(JournalYear.write(Integer.parseInt(arguments[1]), Path.of(arguments[2])));
+      return;
+    }
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 9;
     int runs = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 200;
     RunbookWorkflow.warmUp();
@@ -28,12 +36,18 @@ public final class BenchApplication {
       case "compare" -> compare(rounds, runs);
       case "changes" -> changes(rounds, runs);
       case "growth" -> growth();
+      case "journal" ->
+          System.out.println(
+              JournalCost.table(
+                  rounds, runs, Path.of(arguments[3]), Stream.of(arguments).skip(4).findFirst()));
       case "all" -> {
         compare(rounds, runs);
         changes(rounds, runs);
         growth();
       }
-      default -> throw new IllegalArgumentException("expected compare, changes, growth or all");
+      default ->
+          throw new IllegalArgumentException(
+              "expected compare, changes, growth, journal, year or all");
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.tasuki.bench;
 
 import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.journal.AttemptEntries;
+import dev.tasuki.journal.Journal;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityInfo;
 import io.temporal.activity.DynamicActivity;
@@ -19,7 +22,10 @@ import java.util.TreeMap;
 final class NoopHands implements DynamicActivity {
   private final Milestones milestones;
 
-  NoopHands(Milestones milestones) {
+  private final Journal journal;
+
+  NoopHands(Milestones milestones, Journal journal) {
+    this.journal = journal;
     this.milestones = milestones;
   }
 
@@ -37,6 +43,17 @@ final class NoopHands implements DynamicActivity {
     if (String.valueOf(told.get("step")).endsWith(BenchRunbooks.name(BenchRunbooks.GATE))) {
       milestones.wentOn(Objects.requireNonNull(info.getWorkflowId()));
     }
-    return new ActionAnswer(new TreeMap<>(), true);
+    ActionAnswer answer = new ActionAnswer(new TreeMap<>(), true);
+    // Only a change has heartbeats. It waits for the journal twice, as in a worker.
+    if (!journal.equals(Journal.NONE) && info.getHeartbeatTimeout().isPositive()) {
+      AttemptEntries entries =
+          new AttemptEntries(
+              name,
+              arguments.get(0, ActionCall.class),
+              info.getWorkflowRunId() + "/" + info.getActivityId());
+      journal.append(entries.intent(Starts.REQUESTER.name(), List.of(Starts.APPROVER.name())));
+      journal.report(entries.outcome(answer)).join();
+    }
+    return answer;
   }
 }

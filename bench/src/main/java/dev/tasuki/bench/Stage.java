@@ -1,7 +1,9 @@
 package dev.tasuki.bench;
 
+import dev.tasuki.journal.Journal;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.workflow.RunTags;
+import dev.tasuki.workflow.RunWatcher;
 import dev.tasuki.workflow.RunbookWorkflow;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
@@ -12,6 +14,9 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.Optional;
 
 /** A Temporal server in this JVM, and one worker of both: same options, converter and hands. */
 final class Stage implements AutoCloseable {
@@ -21,22 +26,33 @@ final class Stage implements AutoCloseable {
   private final TestWorkflowEnvironment server;
 
   Stage() {
+    this(Journal.NONE, Optional.empty());
+  }
+
+  /** With a journal, and on a real server if its address is given. */
+  Stage(Journal journal, Optional<String> address) {
     TestEnvironmentOptions.Builder options =
         TestEnvironmentOptions.newBuilder()
             .setUseTimeskipping(false)
             .setWorkflowClientOptions(
-                WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build())
+                WorkflowClientOptions.newBuilder()
+                    .setNamespace("default")
+                    .setDataConverter(TasukiData.converter())
+                    .build())
             .setWorkerFactoryOptions(
                 WorkerFactoryOptions.newBuilder().setWorkerInterceptors(milestones).build());
-    options.registerSearchAttribute(RunTags.KEY.getName(), RunTags.KEY.getValueType());
+    address.ifPresentOrElse(
+        real -> options.setUseExternalService(true).setTarget(real),
+        () -> options.registerSearchAttribute(RunTags.KEY.getName(), RunTags.KEY.getValueType()));
     server = TestWorkflowEnvironment.newInstance(options.build());
     Worker worker =
         server.newWorker(
             TaskQueues.DEFAULT,
             WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(30_000).build());
-    RunbookWorkflow.register(worker, KEYS.verifier());
+    RunbookWorkflow.register(
+        worker, KEYS.verifier(), RunWatcher.NOBODY, journal, Locale.ENGLISH, ZoneOffset.UTC);
     worker.registerWorkflowImplementationTypes(HandWrittenWorkflow.class);
-    worker.registerActivitiesImplementations(new NoopHands(milestones));
+    worker.registerActivitiesImplementations(new NoopHands(milestones, journal));
     server.start();
   }
 

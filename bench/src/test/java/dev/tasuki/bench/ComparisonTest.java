@@ -2,10 +2,14 @@ package dev.tasuki.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ComparisonTest {
   private static Stage stage;
@@ -29,6 +33,12 @@ final class ComparisonTest {
       assertThat(cost.worker()).isPositive().isLessThan(cost.process());
       assertThat(cost.size().events()).isGreaterThan(BenchRunbooks.STEPS * 3);
     }
+  }
+
+  @Test
+  void theJournalIsMeasuredWithAllEntriesOfARun(@TempDir Path folder) throws IOException {
+    assertThat(JournalCost.table(1, 2, folder, Optional.empty())).contains("| 24.0 |");
+    assertThat(JournalYear.write(3, folder.resolve("year"))).startsWith("33 entries");
   }
 
   @Test

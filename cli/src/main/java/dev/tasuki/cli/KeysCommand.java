@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,16 +49,20 @@ final class KeysCommand extends CommandGroup {
             "Makes a key that starters and workers share, to prove and encrypt what Temporal keeps.")
     boolean history;
 
+    @Option(
+        names = "--journal",
+        description = "Makes a key with which starters and workers sign the journal.")
+    boolean journal;
+
     @Override
     ExitCode execute() throws IOException {
-      if (history && reviewing) {
+      if (Stream.of(history, reviewing, journal).filter(given -> given).count() > 1) {
         throw new CliException(ExitCode.WRONG_USAGE, text("keys.one-kind"));
       }
       String name =
           id.orElseGet(
               () ->
-                  (history ? "history-" : reviewing ? "reviewer-" : "starter-")
-                      + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
+                  kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
       if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
         throw new CliException(ExitCode.WRONG_USAGE, text("keys.id", name));
       }
@@ -72,9 +77,25 @@ final class KeysCommand extends CommandGroup {
       }
       SigningKeys keys = SigningKeys.make(name);
       SecretFile.write(target, keys.privateText());
+      if (journal) {
+        terminal()
+            .print(
+                text("keys.journal", target)
+                    + "\n\n"
+                    + starterLines(name, target, keys.publicText())
+                        .replaceFirst("keys:", "journal:"));
+        return ExitCode.DONE;
+      }
       terminal().print(text(reviewing ? "keys.reviewing" : "keys.done", target) + "\n\n");
       terminal().print(lines(name, target, keys.publicText()));
       return ExitCode.DONE;
+    }
+
+    private String kind() {
+      if (journal) {
+        return "journal";
+      }
+      return history ? "history" : reviewing ? "reviewer" : "starter";
     }
 
     private String lines(String name, Path target, String publicText) {

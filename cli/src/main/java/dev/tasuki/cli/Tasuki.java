@@ -73,6 +73,8 @@ import picocli.CommandLine.Spec;
       DenyCommand.class,
       AnswerCommand.class,
       ReviewCommand.class,
+      AuditCommand.class,
+      EvidenceCommand.class,
       LocksCommand.class,
       BreakersCommand.class,
       RetryCommand.class,

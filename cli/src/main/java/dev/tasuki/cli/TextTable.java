@@ -2,7 +2,9 @@ package dev.tasuki.cli;
 
 import dev.tasuki.run.TerminalText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Rows under a heading, in columns; the last one is as wide as its text. */
 final class TextTable {
@@ -10,6 +12,7 @@ final class TextTable {
 
   private final List<String[]> rows = new ArrayList<>();
   private final boolean color;
+  private final Map<Integer, Integer> widths = new HashMap<>();
 
   TextTable(String[] heading, boolean color) {
     rows.add(heading);
@@ -21,6 +24,7 @@ final class TextTable {
   }
 
   String text() {
+    widths.clear();
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < rows.size(); i++) {
       String line = line(rows.get(i));
@@ -34,7 +38,9 @@ final class TextTable {
     for (int column = 0; column < cells.length; column++) {
       line.append(cells[column]);
       if (column < cells.length - 1) {
-        line.repeat(' ', width(column) - TerminalText.width(cells[column]) + GAP);
+        line.repeat(
+            ' ',
+            widths.computeIfAbsent(column, this::width) - TerminalText.width(cells[column]) + GAP);
       }
     }
     return line.toString().stripTrailing();

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.json.Json;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.yaml.MappingReader;
@@ -65,10 +66,13 @@ public final class ConfigurationReader {
     Problems problems = new Problems();
     Path folder = file.toAbsolutePath().normalize().getParent();
     Optional<SourceText> text = SourceText.read(file, problems);
+    String digest = Json.digestOfText(text.map(SourceText::content).orElse(""));
     Optional<TasukiConfiguration> configuration =
         text.flatMap(source -> root(source, problems))
             .map(root -> EnvironmentOverrides.apply(root, environment, problems))
-            .flatMap(root -> bind(root, folder == null ? file.toAbsolutePath() : folder, problems));
+            .flatMap(
+                root ->
+                    bind(root, folder == null ? file.toAbsolutePath() : folder, digest, problems));
     return new Loaded(
         problems.hasErrors() ? Optional.empty() : configuration,
         Misreadings.named(problems.sorted(), new SourceTexts(text.stream().toList())),
@@ -83,18 +87,23 @@ public final class ConfigurationReader {
     return YamlReader.read(source, problems);
   }
 
-  private static Optional<TasukiConfiguration> bind(YamlNode root, Path folder, Problems problems) {
+  private static Optional<TasukiConfiguration> bind(
+      YamlNode root, Path folder, String digest, Problems problems) {
     return MappingReader.of(root, "tasuki.yml", problems)
-        .map(yaml -> Binder.file(yaml, folder, in -> configuration(in, Environments.of(root))));
+        .map(
+            yaml ->
+                Binder.file(yaml, folder, in -> configuration(in, Environments.of(root), digest)));
   }
 
-  private static TasukiConfiguration configuration(Binder in, Environments environments) {
+  private static TasukiConfiguration configuration(
+      Binder in, Environments environments, String digest) {
     Listen starter = in.section("starter", ConfigurationReader::starter);
     boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
     TargetsReader targets = new TargetsReader(environments);
     SortedMap<String, Account> accounts = targets.accounts(in);
     SortedMap<String, Cluster> clusters = targets.clusters(in, accounts);
     environments.check(in.yaml().problems());
+    Keys keys = in.section("keys", KeysReader::keys);
     TasukiConfiguration read =
         new TasukiConfiguration(
             in.section("temporal", ConfigurationReader::temporal),
@@ -112,7 +121,8 @@ public final class ConfigurationReader {
             in.section("worker", ConfigurationReader::worker),
             starter,
             in.section("evidence", evidence -> evidence.value("folder", ValueForms::path)),
-            in.section("keys", KeysReader::keys),
+            keys,
+            in.optional("journal", journal -> JournalSettingsReader.journal(journal, keys, digest)),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
             in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC),
             bundled

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /** Reads {@code keys}: by which starters and reviewers sign, and everybody checks. */
 final class KeysReader {
-  private static final ValueForm<String> ID =
+  static final ValueForm<String> ID =
       ValueForm.matching(
           ValueForms.LOWER_CASE_ID,
           "id of a key",
@@ -70,7 +70,7 @@ final class KeysReader {
         "an id stands for one key; a new key gets a new id");
   }
 
-  private static SortedMap<String, String> publicKeys(
+  static SortedMap<String, String> publicKeys(
       Binder in, String list, SortedMap<String, String> ofStarters) {
     SortedMap<String, String> known = new TreeMap<>();
     List<Optional<WrittenKey>> written = in.list(list, "a key of " + list, KeysReader::publicKey);

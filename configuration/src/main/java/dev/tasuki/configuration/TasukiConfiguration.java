@@ -47,6 +47,7 @@ public record TasukiConfiguration(
     Listen starter,
     Optional<Path> evidence,
     Keys keys,
+    Optional<JournalSettings> journal,
     Locale language,
     ZoneId zone,
     Optional<Path> bundle,

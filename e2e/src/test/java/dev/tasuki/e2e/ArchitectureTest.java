@@ -43,6 +43,8 @@ final class ArchitectureTest {
     "dev.tasuki.iam..",
     "dev.tasuki.installation..",
     "dev.tasuki.journal",
+    "dev.tasuki.journal.bundle",
+    "dev.tasuki.journal.chain",
     "dev.tasuki.json..",
     "dev.tasuki.library..",
     "dev.tasuki.link..",
@@ -110,6 +112,7 @@ final class ArchitectureTest {
     "dev.tasuki.worker..", "dev.tasuki.starter..", "dev.tasuki.sandbox..", "dev.tasuki.cli.."
   };
 
+  private static final String[] JOURNAL_STORES = {"dev.tasuki.journal.store"};
   private static final String[] BENCH = {"dev.tasuki.bench.."};
 
   private static final JavaClasses HOUSE =
@@ -120,7 +123,7 @@ final class ArchitectureTest {
   @Test
   void everyRoomIsKnownHere() {
     String[] all =
-        Stream.of(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, BENCH)
+        Stream.of(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, JOURNAL_STORES, BENCH)
             .flatMap(Arrays::stream)
             .toArray(String[]::new);
     classes().should().resideInAnyPackage(all).check(HOUSE);

@@ -2,7 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.chain.ReadAhead;
+import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.json.Json;
+import dev.tasuki.payload.PayloadFolder;
+import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import java.io.IOException;
@@ -13,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,6 +43,7 @@ public final class SecretSearch {
         Json.write(
             sandbox.slack().standIn().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
     places.put("payload store", payloads(sandbox));
+    places.putAll(journal(sandbox));
     sandbox.processes().forEach(p -> places.put("log " + p.log().getFileName(), text(p.log())));
     try (Frontend temporal = new Frontend(sandbox);
         Stream<String> ids =
@@ -41,6 +51,28 @@ public final class SecretSearch {
       ids.distinct()
           // The text form of an event shows its payloads as they are, not encoded.
           .forEach(id -> places.put("history " + id, temporal.history(id).toString()));
+    }
+    return places;
+  }
+
+  /** The files of the journal, and the unpacked bundle of every run. */
+  private static Map<String, String> journal(Sandbox sandbox) throws IOException {
+    JournalStore store = new JournalFolder(sandbox.folder().resolve("journal"));
+    Optional<PayloadStore> payloads =
+        Optional.of(new PayloadFolder(sandbox.folder().resolve("evidence")));
+    Map<String, String> places = new TreeMap<>();
+    places.put(
+        "journal",
+        ReadAhead.segments(store, 1, store.lastSegment())
+            .map(Object::toString)
+            .collect(Collectors.joining()));
+    for (JournalRow start :
+        JournalSearch.ofRun("").in(store).filter(row -> row.kind().equals("start")).toList()) {
+      places.put(
+          "bundle " + start.run(),
+          EvidenceBundle.of(start.run(), store, payloads).parts().values().stream()
+              .map(part -> new String(part, StandardCharsets.ISO_8859_1))
+              .collect(Collectors.joining()));
     }
     return places;
   }

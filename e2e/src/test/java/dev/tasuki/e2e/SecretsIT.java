@@ -104,6 +104,12 @@ final class SecretsIT {
     SortedMap<String, String> places = SecretSearch.places(sandbox);
     places.put("answers", String.join("\n", answers));
     SecretSearch.assertNowhere(secrets, places);
+    assertThat(secrets).containsKey("journal-key");
+    assertThat(places.get("journal")).contains("kubernetes.cordon", "refusal");
+    assertThat(places)
+        .anySatisfy(
+            (place, content) ->
+                assertThat(place + content).startsWith("bundle ").contains("hanako"));
     assertThat(places.get("history " + historyOf(places)))
         .as("what is not secret is found in this way")
         .contains("node-replace");

@@ -35,6 +35,12 @@ public interface Journal extends AutoCloseable {
     append(List.of(entry));
   }
 
+  /** As {@link #append(List)}; false if somebody had stored an entry of this id before. */
+  default boolean appendFirst(JournalEntry entry) {
+    append(entry);
+    return true;
+  }
+
   /**
    * For what has happened already. Never blocks: the entry waits in memory while the store is away.
    *

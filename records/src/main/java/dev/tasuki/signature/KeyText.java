@@ -18,7 +18,14 @@ public final class KeyText {
   private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
   private static final String END = "-----END PRIVATE KEY-----";
 
+  /** The twelve bytes that stand before every such key in X.509, in base64. */
+  static final String PUBLIC_START = "MCowBQYDK2VwAyEA";
+
   private KeyText() {}
+
+  static String write(Ed25519PublicKeyParameters key) {
+    return PUBLIC_START + Base64.getEncoder().encodeToString(key.getEncoded());
+  }
 
   public static String write(PrivateKey key) {
     return BEGIN + "\n" + Base64.getEncoder().encodeToString(key.getEncoded()) + "\n" + END + "\n";

@@ -8,11 +8,13 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Signs with one private key, Ed25519. Thread-safe. */
 public final class Signer {
   private final String id;
   private final PrivateKey key;
+  private final Consumer<Signed<?>> recorder;
 
   /**
    * A signer.
@@ -20,8 +22,20 @@ public final class Signer {
    * @param id of the key, as it stands under {@code keys.verifying}
    */
   public Signer(String id, PrivateKey key) {
+    this(id, key, _ -> {});
+  }
+
+  private Signer(String id, PrivateKey key, Consumer<Signed<?>> recorder) {
     this.id = id;
     this.key = key;
+    this.recorder = recorder;
+  }
+
+  /**
+   * The same, which gives out a signature only after the recorder has taken it without throwing.
+   */
+  public Signer recordedBy(Consumer<Signed<?>> recorder) {
+    return new Signer(id, key, recorder);
   }
 
   /**
@@ -43,8 +57,13 @@ public final class Signer {
       Signature signature = Signature.getInstance(KeyText.ALGORITHM);
       signature.initSign(key);
       signature.update(SignedText.of(body));
-      return new Signed<>(
-          body, Optional.of(id), Optional.of(Base64.getEncoder().encodeToString(signature.sign())));
+      Signed<T> signed =
+          new Signed<>(
+              body,
+              Optional.of(id),
+              Optional.of(Base64.getEncoder().encodeToString(signature.sign())));
+      recorder.accept(signed);
+      return signed;
     } catch (GeneralSecurityException e) {
       throw new RunbookException(
           RunbookError.KEY_UNUSABLE,

@@ -42,6 +42,11 @@ public final class Verifier {
     return new Verifier(keys);
   }
 
+  /** The public key of an id, as tasuki.yml has it. */
+  public Optional<String> publicText(String id) {
+    return Optional.ofNullable(keys.get(id)).map(KeyText::write);
+  }
+
   /** Whether it knows no key, and so refuses everything. */
   public boolean isEmpty() {
     return keys.isEmpty();

@@ -50,6 +50,7 @@ final class StateFolder implements AutoCloseable {
       Files.createDirectories(made.file("services"));
       Files.createDirectories(made.file("secrets"));
       Files.createDirectories(made.file("evidence"));
+      Files.createDirectories(made.file("journal"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make the folder " + made.folder, e);
     }
@@ -108,10 +109,19 @@ final class StateFolder implements AutoCloseable {
         configuration(),
         yaml(facts, keys)
             + (facts.neighbour() ? "shipped: [node-replace]\n" : "")
+            + journal()
             + SandboxContacts.probes(facts.ports())
             + systems
             + SandboxContacts.SYSTEMS,
         false);
+  }
+
+  private String journal() {
+    SigningKeys keys = SigningKeys.make("journal");
+    secret("journal-key", keys.privateText());
+    return "journal: { folder: %s, signing: { id: journal, key: %s }, verifying: [{ id: journal, public: \"%s\" }] }\n"
+        .formatted(
+            Json.write(file("journal").toString()), reference("journal-key"), keys.publicText());
   }
 
   /** Writes a kubeconfig that only its owner reads, and says where it is. */

@@ -3,6 +3,7 @@ package dev.tasuki.starter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.signature.Signer;
@@ -55,8 +56,8 @@ final class StarterBeans {
   }
 
   @Singleton
-  Audit audit(Clock clock, MeterRegistry meters) {
-    return new Audit(clock, meters);
+  Audit audit(Clock clock, MeterRegistry meters, Journal journal) {
+    return new Audit(clock, meters, journal);
   }
 
   @Singleton
@@ -261,7 +262,10 @@ final class StarterBeans {
   @Context
   @Bean(preDestroy = "close")
   Readiness readiness(
-      TasukiConfiguration configuration, Runbooks runbooks, WorkflowServiceStubs temporal) {
-    return new Readiness(configuration, runbooks, temporal);
+      TasukiConfiguration configuration,
+      Runbooks runbooks,
+      WorkflowServiceStubs temporal,
+      Journal journal) {
+    return new Readiness(configuration, runbooks, temporal, journal);
   }
 }

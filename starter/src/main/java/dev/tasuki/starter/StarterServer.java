@@ -2,7 +2,10 @@ package dev.tasuki.starter;
 
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.Journals;
 import dev.tasuki.signature.Signer;
+import dev.tasuki.starter.audit.StarterJournal;
 import dev.tasuki.starter.codec.WebUiOrigin;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.text.BodyLimit;
@@ -25,8 +28,10 @@ public final class StarterServer implements AutoCloseable {
 
   private final ApplicationContext context;
   private final EmbeddedServer server;
+  private final Journal journal;
 
-  private StarterServer(ApplicationContext context, EmbeddedServer server) {
+  private StarterServer(ApplicationContext context, EmbeddedServer server, Journal journal) {
+    this.journal = journal;
     this.context = context;
     this.server = server;
   }
@@ -51,14 +56,19 @@ public final class StarterServer implements AutoCloseable {
             .build();
     context.registerSingleton(TasukiConfiguration.class, configuration);
     context.registerSingleton(Secrets.class, secrets);
-    context.registerSingleton(Signer.class, signer);
+    Journal journal = Journals.open("starter", configuration, secrets, clock);
+    StarterJournal.watch(runbooks, journal, clock);
+    context.registerSingleton(Journal.class, journal);
+    context.registerSingleton(
+        Signer.class, StarterJournal.recording(signer, configuration.keys().verifier(), journal));
     context.registerSingleton(Runbooks.class, runbooks);
     context.registerSingleton(Clock.class, clock);
     try {
       context.start();
-      return new StarterServer(context, context.getBean(EmbeddedServer.class).start());
+      return new StarterServer(context, context.getBean(EmbeddedServer.class).start(), journal);
     } catch (RuntimeException e) {
       context.close();
+      journal.close();
       throw e;
     }
   }
@@ -83,6 +93,7 @@ public final class StarterServer implements AutoCloseable {
   @Override
   public void close() {
     context.close();
+    journal.close();
   }
 
   private static Map<String, Object> properties(TasukiConfiguration configuration) {

@@ -330,6 +330,7 @@ final class StarterFixture implements AutoCloseable {
         new TasukiConfiguration.Listen("127.0.0.1", freePort(), freePort()),
         Optional.empty(),
         keys(),
+        Optional.empty(),
         Locale.ENGLISH,
         ZoneOffset.UTC,
         Optional.empty(),

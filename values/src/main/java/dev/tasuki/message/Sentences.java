@@ -54,6 +54,7 @@ public final class Sentences {
                 "probes",
                 "accounts",
                 "requests",
+                "journal",
                 "systems",
                 "trials",
                 "catalogue",

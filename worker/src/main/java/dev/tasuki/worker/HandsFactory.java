@@ -19,6 +19,8 @@ import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.hands.InstallationHands;
 import dev.tasuki.hands.ShippedHands;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.Journals;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.container.PodWorks;
@@ -80,6 +82,12 @@ final class HandsFactory {
   }
 
   @Singleton
+  @Bean(preDestroy = "close")
+  Journal journal(TasukiConfiguration configuration, Secrets secrets) {
+    return Journals.open("worker", configuration, secrets, InstantSource.system());
+  }
+
+  @Singleton
   Systems systems(TasukiConfiguration configuration, Secrets secrets) {
     return new Systems(configuration.systems(), secrets::find);
   }
@@ -134,6 +142,7 @@ final class HandsFactory {
       Credentials credentials,
       SwitchWatch switches,
       WorkerCounts counts,
+      Journal journal,
       Systems systems,
       MoreHands more) {
     Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
@@ -201,6 +210,7 @@ final class HandsFactory {
         List.of(
             new KubernetesFailures(), new AwsFailures(), new SlackFailures(), SystemFailure.READER),
         store,
-        configuration.worker().restoredAt());
+        configuration.worker().restoredAt(),
+        journal);
   }
 }

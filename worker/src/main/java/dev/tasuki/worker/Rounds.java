@@ -9,6 +9,8 @@ import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.namespace.AttributesCheckup;
@@ -42,12 +44,15 @@ final class Rounds {
   Rounds(
       TasukiConfiguration configuration,
       WorkflowServiceStubs temporal,
+      Journal journal,
       ConfiguredClusters clusters) {
     Checkups checkups = new Checkups(LONGEST, Locale.ENGLISH);
     this.needed =
         new CheckupRounds(
             checkups,
-            List.of(new PayloadCheckup(configuration.evidence(), Locale.ENGLISH)),
+            List.of(
+                new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
+                JournalCheckup.of(journal)),
             Rounds::warn);
     List<Checkup> others = new ArrayList<>();
     others.add(

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.namespace.Namespace;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Bean;
@@ -15,10 +16,6 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.common.reporter.MicrometerClientStatsReporter;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,21 +43,14 @@ final class TemporalClients {
   /** The same refusal is journalled once a minute, so that nobody floods the journal by it. */
   @Singleton
   HistoryProtection protection(
-      TasukiConfiguration configuration, Secrets secrets, Optional<Journal> journal) {
+      TasukiConfiguration configuration, Secrets secrets, Journal journal) {
     return HistoryProtection.of(
         configuration,
         secrets,
         (run, why) -> {
-          Instant now = Instant.now();
-          String text = why.error().id() + ": " + why.getMessage();
-          LOG.warn("{} (run \"{}\")", text, JournalEntry.line(run));
-          var _ =
-              journal
-                  .orElse(Journal.NONE)
-                  .report(
-                      JournalEntry.of("refusal", now, "", text, Map.of("code", why.error().id()))
-                          .about(run, "")
-                          .once(text + now.truncatedTo(ChronoUnit.MINUTES)));
+          LOG.warn(
+              "{}: {} (run \"{}\")", why.error().id(), why.getMessage(), JournalEntry.line(run));
+          SignedEntries.refused(journal, run, why);
         });
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.FairLock;
 import dev.tasuki.memory.Remembering;
 import dev.tasuki.review.ReviewOfRun;
@@ -42,6 +43,7 @@ final class TemporalWorkers {
       WorkflowClient client,
       HistoryProtection protection,
       HandsActivity hands,
+      Journal journal,
       Verifier verifier,
       WorkerCounts counts) {
     int cached = configuration.worker().cachedRuns();
@@ -60,7 +62,7 @@ final class TemporalWorkers {
       worker.registerActivitiesImplementations(hands);
       if (queue.equals(TaskQueues.DEFAULT)) {
         RunbookWorkflow.register(
-            worker, verifier, counts, configuration.language(), configuration.zone());
+            worker, verifier, counts, journal, configuration.language(), configuration.zone());
         ReviewOfRun.register(worker, verifier, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         BreakersOfTarget.register(worker, verifier, configuration.language());

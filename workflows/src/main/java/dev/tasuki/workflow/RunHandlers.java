@@ -36,6 +36,7 @@ import java.util.function.Supplier;
 final class RunHandlers implements RunOperations {
   private final Supplier<Interpreter> run;
   private final Signatures signatures;
+  private final RunJournal journal;
   private final LiveLines lines;
   private final Consumer<Event> inbox;
   private final Consumer<List<RunOrder>> heard;
@@ -50,11 +51,13 @@ final class RunHandlers implements RunOperations {
   RunHandlers(
       Supplier<Interpreter> run,
       Signatures signatures,
+      RunJournal journal,
       LiveLines lines,
       Consumer<Event> inbox,
       Consumer<List<RunOrder>> heard) {
     this.run = run;
     this.signatures = signatures;
+    this.journal = journal;
     this.lines = lines;
     this.inbox = inbox;
     this.heard = heard;
@@ -67,7 +70,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public Answer decide(Signed<DecisionRecord> decision) {
     DecisionRecord body = decision.body();
-    return counted(body.clickId(), body.person(), new Event.Decided(decision));
+    return counted(body.clickId(), body.person(), decision, new Event.Decided(decision));
   }
 
   @Override
@@ -85,12 +88,17 @@ final class RunHandlers implements RunOperations {
     if (why.isEmpty()) {
       try {
         interpreter.checkLate(body, now());
+        if (interpreter.told(body.clickId(), body.person()).isEmpty()) {
+          journal.counts(decision, body.clickId());
+        }
         heard.accept(interpreter.handle(new Event.Decided(decision), now()));
         return;
       } catch (RunbookException e) {
         why = e.error().id() + ": " + e.getMessage();
+        journal.uncounted(body, why);
       }
     }
+
     interpreter.note(
         "A decision in the name of %s, sent while no worker answered, does not count: %s"
             .formatted(body.person().name(), why));
@@ -100,7 +108,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public Answer command(Signed<CommandRecord> command) {
     CommandRecord body = command.body();
-    return counted(body.clickId(), body.person(), new Event.Commanded(command));
+    return counted(body.clickId(), body.person(), command, new Event.Commanded(command));
   }
 
   @Override
@@ -117,7 +125,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public Answer answer(Signed<AnswerRecord> answer) {
     AnswerRecord body = answer.body();
-    return counted(body.clickId(), body.person(), new Event.FormAnswered(answer));
+    return counted(body.clickId(), body.person(), answer, new Event.FormAnswered(answer));
   }
 
   @Override
@@ -127,12 +135,13 @@ final class RunHandlers implements RunOperations {
   }
 
   /** A click that has been counted is told the same again. */
-  private Answer counted(String clickId, Person person, Event event) {
+  private Answer counted(String clickId, Person person, Signed<?> order, Event event) {
     Interpreter interpreter = run.get();
     Optional<String> told = interpreter.told(clickId, person);
     if (told.isPresent()) {
       return new Answer(false, told.get());
     }
+    journal.counts(order, clickId);
     heard.accept(interpreter.handle(event, now()));
     return new Answer(true, interpreter.told(clickId, person).orElse(""));
   }
@@ -150,7 +159,7 @@ final class RunHandlers implements RunOperations {
   @Override
   public Answer giveUpLock(Signed<TakeRecord> take) {
     TakeRecord body = take.body();
-    return counted(body.clickId(), body.person(), new Event.LockTaken(take));
+    return counted(body.clickId(), body.person(), take, new Event.LockTaken(take));
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.views.Glance;
 import dev.tasuki.interpreter.views.RunMarkdown;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunState;
@@ -38,6 +39,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Every run: the workflow type is the runbook's id. A shell only; what happens next is decided by
@@ -58,6 +60,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Locale language;
   private final ZoneId zone;
   private final Started started;
+  private final RunJournal journal;
   private Optional<RunOutcome> outcome = Optional.empty();
   private String shownDetails = "";
   private boolean announce;
@@ -70,6 +73,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       EncodedValues arguments,
       Signatures signatures,
       RunWatcher watcher,
+      Function<Started, RunJournal> journalOf,
       Locale language,
       ZoneId zone) {
     this.language = language;
@@ -77,8 +81,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     this.signatures = signatures;
     this.watcher = watcher;
     started = Started.read(arguments, lines, waiting);
+    journal = journalOf.apply(started);
     Workflow.registerListener(
-        new RunHandlers(this::interpreter, signatures, lines, inbox::add, this::heard));
+        new RunHandlers(this::interpreter, signatures, journal, lines, inbox::add, this::heard));
   }
 
   /**
@@ -88,7 +93,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    *     that a replay repeats asks it
    */
   public static void register(Worker worker, Verifier verifier) {
-    register(worker, verifier, RunWatcher.NOBODY, Locale.ENGLISH, ZoneOffset.UTC);
+    register(worker, verifier, RunWatcher.NOBODY, Journal.NONE, Locale.ENGLISH, ZoneOffset.UTC);
   }
 
   /**
@@ -99,11 +104,23 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    * @param zone of the times on that page
    */
   public static void register(
-      Worker worker, Verifier verifier, RunWatcher watcher, Locale language, ZoneId zone) {
-    Signatures signatures = new Signatures(verifier);
+      Worker worker,
+      Verifier verifier,
+      RunWatcher watcher,
+      Journal journal,
+      Locale language,
+      ZoneId zone) {
+    Signatures signatures = new Signatures(verifier, journal);
     worker.registerWorkflowImplementationFactory(
         RunbookWorkflow.class,
-        arguments -> new RunbookWorkflow(arguments, signatures, watcher, language, zone),
+        arguments ->
+            new RunbookWorkflow(
+                arguments,
+                signatures,
+                watcher,
+                run -> new RunJournal(journal, verifier, run),
+                language,
+                zone),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -132,6 +149,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
               refused.code().id() + ": " + refused.why(), refused.code().id());
       case Started.Fine fine -> {
         signatures.requireStart(fine.input().start());
+        journal.began(fine.input());
         CancellationScope.current()
             .getCancellationRequest()
             .thenApply(
@@ -212,6 +230,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private void show(Started.Fine fine, ShownState state) {
     lines.keep(fine.interpreter()::runs);
     Glance glance = fine.interpreter().glance();
+    journal.shown(glance.view());
     state.show(glance.view().state());
     waiting.changed(glance.view());
     String details = RunMarkdown.of(glance.of(lines.over(glance.view())), language, zone);
@@ -336,6 +355,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     if (call.kind() == CallKind.CHANGE && failure.unknown() && !WorkflowUnsafe.isReplaying()) {
       watcher.outcomeUnknown(call.activity());
     }
+    journal.failed(call, failure);
     return new Event.Failed(call.id(), failure);
   }
 

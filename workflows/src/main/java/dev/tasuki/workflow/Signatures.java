@@ -1,5 +1,7 @@
 package dev.tasuki.workflow;
 
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Signed;
@@ -18,8 +20,10 @@ final class Signatures {
   private static final Logger LOG = LoggerFactory.getLogger(Signatures.class);
 
   private final Verifier verifier;
+  private final Journal journal;
 
-  Signatures(Verifier verifier) {
+  Signatures(Verifier verifier, Journal journal) {
+    this.journal = journal;
     this.verifier = verifier;
   }
 
@@ -67,7 +71,8 @@ final class Signatures {
     }
   }
 
-  private static void warn(String what, RunbookException why) {
+  private void warn(String what, RunbookException why) {
+    SignedEntries.refused(journal, Workflow.getInfo().getWorkflowId(), why);
     LOG.warn(
         "{}: run \"{}\" {}: {}",
         why.error().id(),

@@ -88,6 +88,37 @@ final class StandstillTest {
   }
 
   @Test
+  void aChangeWaitsForTheJournalBeyondItsOwnTimeAndIsAskedAnewWhenItsApprovalBecameTooOld() {
+    World world = World.of(gated(B)).go();
+    for (int i = 0; i < 1_200; i++) {
+      world.fails("drain", RunbookError.JOURNAL_UNREACHABLE);
+    }
+    world.approve(World.HANAKO).pass(Duration.ofMinutes(1));
+    assertThat(world.view().now()).contains("TSK520");
+    for (int i = 0; i < 180 && world.view().questions().isEmpty(); i++) {
+      world.pass(Duration.ofMinutes(1));
+    }
+    assertThat(world.askedAt("b", 2).view().changes()).isEmpty();
+    assertThat(world.lastCall("drain").attempt()).isEqualTo(1);
+  }
+
+  @Test
+  void aChangeThatWaitsForTheJournalGoesOnByItselfAndIsNotUndone() {
+    World.of(A)
+        .fails("cordon", RunbookError.JOURNAL_UNREACHABLE)
+        .go()
+        .pass(Duration.ofSeconds(11))
+        .hasRan("a", "a")
+        .ended(RunState.DONE);
+    World.of(A)
+        .fails("cordon", RunbookError.JOURNAL_UNREACHABLE)
+        .go()
+        .abort("", true)
+        .hasRan("a")
+        .ended(RunState.ABORTED);
+  }
+
+  @Test
   void whatWasNotTouchedIsNotUndone() {
     World world = World.of(A).switchedOff("cordon", BEFORE).go();
     world.abort("", true).hasRan("a").ended(RunState.ABORTED);

@@ -2,7 +2,9 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.json.Json;
 import dev.tasuki.run.RunView;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -84,6 +86,40 @@ final class KillMatrixIT {
     if (ALL) {
       Round.parts(Round.inTurn(Construct.more(), CUT_OFF)).forEach(round::cutOff);
     }
+  }
+
+  /** One run has a change on its way, one is about to repeat a change, and one begins. */
+  @Test
+  void aJournalThatIsAwayHoldsRunsAndLosesNothingThoughTheWorkerDies() throws IOException {
+    Standing answered =
+        round
+            .standing(
+                Round.all(Construct.PLAIN, List.of(LedgerAction.TOKEN), List.of(At.BEFORE_REPORT)))
+            .getFirst();
+    Standing repeating =
+        round
+            .standing(
+                Round.all(
+                    Construct.PLAIN,
+                    List.of(LedgerAction.SAFE),
+                    List.of(At.SETTLING_WITHOUT_EFFECT)))
+            .getFirst();
+    rig.journal.takeAway();
+    Standing starting;
+    try {
+      answered.goOn();
+      starting = Standing.start(rig, Construct.PLAIN.plan(LedgerAction.SAFE), At.AT_GATE);
+      var _ =
+          repeating
+              .person()
+              .await("waits for the journal", view -> Json.write(view).contains("TSK520"));
+      assertThat(rig.ledger.effects(repeating.plan().entry(repeating.run()))).isZero();
+      rig.killWorker("a");
+      rig.startWorker("a", rig.temporalPort());
+    } finally {
+      rig.journal.bringBack();
+    }
+    Together.each(List.of(answered, repeating, starting), Standing::assertEverythingHappenedOnce);
   }
 
   @Test

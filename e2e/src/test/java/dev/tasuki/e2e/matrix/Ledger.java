@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * What the changes of all runs happen to. It is in the test's own process, so that it survives
@@ -30,7 +31,10 @@ final class Ledger implements AutoCloseable {
   private final List<String> turns = new ArrayList<>();
   private final LoopbackHttp http;
 
-  Ledger() {
+  private final Consumer<Ask> arrived;
+
+  Ledger(Consumer<Ask> arrived) {
+    this.arrived = arrived;
     this.http = LoopbackHttp.start(0, this::answer);
   }
 
@@ -95,6 +99,9 @@ final class Ledger implements AutoCloseable {
   private Optional<LoopbackHttp.Response> answer(LoopbackHttp.Request request)
       throws InterruptedException {
     Ask ask = Ask.of(request);
+    if (ask.what() == Ask.What.CHANGE) {
+      arrived.accept(ask);
+    }
     turn(ask);
     if (!barriers.pass(ask, Moment.BEFORE_EFFECT)) {
       return Optional.empty();

@@ -55,7 +55,8 @@ final class Rig implements AutoCloseable {
   private static final Duration READY = Duration.ofSeconds(90);
   private static final RunTags TAGS = new RunTags(true, false, List.of());
 
-  final Ledger ledger = new Ledger();
+  final Ledger ledger;
+  final MatrixJournal journal;
   private final WorkerClasses classes = WorkerClasses.ofThisJvm(home());
   private final SigningKeys keys = SigningKeys.make("matrix");
   private final Path folder;
@@ -86,6 +87,8 @@ final class Rig implements AutoCloseable {
   private Rig(int history, Path folder) {
     this.history = history;
     this.folder = folder;
+    this.journal = new MatrixJournal(folder);
+    this.ledger = new Ledger(journal::arrived);
     this.binary =
         new ToolsCache(home(), System.getenv(), _ -> {}, Locale.ENGLISH).fetch().temporal();
     this.server = launch();
@@ -217,7 +220,8 @@ final class Rig implements AutoCloseable {
           worker: { management-port: %d%s }
           keys: { verifying: [{ id: matrix, public: "%s" }] }
           """
-              .formatted(temporal, management, more, keys.publicText()));
+                  .formatted(temporal, management, more, keys.publicText())
+              + journal.configuration());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + configuration, e);
     }
@@ -245,7 +249,7 @@ final class Rig implements AutoCloseable {
     ChildProcess process =
         ChildProcess.start(
             new ChildProcess.Launch(
-                "worker " + name, command, new TreeMap<>(), folder.resolve(name + ".log")));
+                "worker " + name, command, journal.environment(), folder.resolve(name + ".log")));
     workers.put(name, process);
     process.awaitReady(READY, () -> Http.ok("http://127.0.0.1:" + management + "/health/ready"));
   }
@@ -386,5 +390,6 @@ final class Rig implements AutoCloseable {
     stubs.shutdownNow();
     server.close();
     ledger.close();
+    journal.assertIntact();
   }
 }

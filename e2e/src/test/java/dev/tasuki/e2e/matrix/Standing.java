@@ -167,6 +167,7 @@ record Standing(
   void assertEverythingHappenedOnce() {
     RunView end = people.attend();
     new Ending(rig.ledger, plan, run, end).assertAsPromised("hit at " + at);
+    rig.journal.assertComplete(end);
     if (plan.construct() == Construct.PLAIN) {
       for (LedgerAction each : LedgerAction.values()) {
         assertThat(end.steps())

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChartIT {
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   @TempDir private Path folder;
+
+  @Test
+  void aJournalGetsItsVolumeInEveryPodAndTheStarterItsRole() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            "{ journal: { claim: audit }, starter: { serviceAccountAnnotations: { role: writer } } }");
+    String text =
+        new HelmChart(folder).template("tasuki", List.of(HelmChart.example("small"), file)).text();
+    assertThat(text).contains("folder: /var/lib/tasuki/journal", "role: writer");
+    assertThat(text.lines())
+        .filteredOn(
+            line -> line.contains("claimName: audit") || line.contains("name: journal, mountPath"))
+        .hasSize(4);
+  }
 
   @ParameterizedTest
   @CsvSource({"small, '', 2", "production, shared, 6"})

@@ -1,6 +1,9 @@
 package dev.tasuki.starter.audit;
 
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import io.micrometer.core.instrument.Counter;
@@ -11,20 +14,24 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one line of JSON for everything that was refused, at most {@value #LINES_PER_MINUTE} a
- * minute for each person, so that nobody can flood the record; what was left out is counted and
- * said in that person's next line.
+ * Writes one line of JSON, and an entry of the journal, for everything that was refused, at most
+ * {@value #LINES_PER_MINUTE} a minute for each person, so that nobody can flood the record; what
+ * was left out is counted and said in that person's next line.
  */
 public final class Audit {
   static final int LINES_PER_MINUTE = 30;
   private static final int PEOPLE_REMEMBERED = 1_000;
+  private static final Pattern RUN_AND_STEP = Pattern.compile("([\\w-]+:[\\w-]+:\\S++) ?(.*)");
   private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
   private final Clock clock;
+  private final Journal journal;
   private final MeterRegistry meters;
   private final Map<String, Minute> minutes =
       new LinkedHashMap<>() {
@@ -36,7 +43,8 @@ public final class Audit {
         }
       };
 
-  public Audit(Clock clock, MeterRegistry meters) {
+  public Audit(Clock clock, MeterRegistry meters, Journal journal) {
+    this.journal = journal;
     this.clock = clock;
     this.meters = meters;
   }
@@ -70,6 +78,23 @@ public final class Audit {
       line.put("leftOut", allowed.leftOut());
     }
     AUDIT.info(Json.write(line));
+    boolean late =
+        why.error() == RunbookError.QUESTION_CLOSED || why.error() == RunbookError.QUESTION_CHANGED;
+    String text = what + ": " + why.error().id() + " " + line.get("why");
+    var _ =
+        journal.report(
+            placed(
+                JournalEntry.of(late ? "late-click" : "refusal", clock.instant(), who, text, line),
+                what,
+                about));
+  }
+
+  private static JournalEntry placed(JournalEntry entry, String what, String about) {
+    Matcher run = RUN_AND_STEP.matcher(about);
+    if (what.equals("start") || what.equals("alert")) {
+      return entry.about("", about, "", "");
+    }
+    return run.matches() ? entry.about(run.group(1), run.group(2)) : entry;
   }
 
   private synchronized Allowed allow(String who) {

@@ -1,14 +1,51 @@
 package dev.tasuki.starter.audit;
 
 import dev.tasuki.journal.Journal;
-import io.micronaut.context.annotation.Factory;
-import jakarta.inject.Singleton;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.SignedEntries;
+import dev.tasuki.record.FreezeRecord;
+import dev.tasuki.record.SwitchRecord;
+import dev.tasuki.signature.Signer;
+import dev.tasuki.signature.Verifier;
+import dev.tasuki.starter.run.Runbooks;
+import java.time.InstantSource;
+import java.util.Map;
 
-/** The journal of a starter. */
-@Factory
-final class StarterJournal {
-  @Singleton
-  Journal journal() {
-    return Journal.NONE;
+/** What a starter writes to the journal besides refusals. */
+public final class StarterJournal {
+  private StarterJournal() {}
+
+  /**
+   * A signer that gives out no order of a person before the journal has it. Only stopping does not
+   * wait.
+   */
+  public static Signer recording(Signer signer, Verifier keys, Journal journal) {
+    return signer.recordedBy(
+        signed ->
+            SignedEntries.sent(signed, keys)
+                .ifPresent(
+                    entry -> {
+                      if (stops(signed.body())) {
+                        var _ = journal.report(entry);
+                      } else {
+                        journal.append(entry);
+                      }
+                    }));
+  }
+
+  private static boolean stops(Object order) {
+    return (order instanceof SwitchRecord turned && turned.paused())
+        || (order instanceof FreezeRecord freeze && freeze.declared());
+  }
+
+  /** Records each bundle that comes into force. */
+  public static void watch(Runbooks runbooks, Journal journal, InstantSource clock) {
+    runbooks.onBundle(
+        bundle -> {
+          var _ =
+              journal.report(
+                  JournalEntry.of(
+                      "bundle", clock.instant(), "", bundle.text(), Map.of("bundle", bundle)));
+        });
   }
 }

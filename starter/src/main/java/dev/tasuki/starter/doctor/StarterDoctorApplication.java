@@ -12,6 +12,7 @@ import dev.tasuki.checkup.RunbooksCheckup;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.message.TerminalLanguage;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
@@ -60,6 +61,7 @@ public final class StarterDoctorApplication {
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
+    configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
     all.add(new RunbooksCheckup(configuration, language));
     all.add(new PolicyCheckup(configuration, language));
     configuration

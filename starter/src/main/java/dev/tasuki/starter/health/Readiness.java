@@ -6,6 +6,8 @@ import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.namespace.AttributesCheckup;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
@@ -40,7 +42,10 @@ public final class Readiness implements AutoCloseable {
   private final CheckupRounds attributes;
 
   public Readiness(
-      TasukiConfiguration configuration, Runbooks runbooks, WorkflowServiceStubs temporal) {
+      TasukiConfiguration configuration,
+      Runbooks runbooks,
+      WorkflowServiceStubs temporal,
+      Journal journal) {
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.temporal = temporal;
@@ -48,7 +53,9 @@ public final class Readiness implements AutoCloseable {
     this.store =
         new CheckupRounds(
             checkups,
-            List.of(new PayloadCheckup(configuration.evidence(), Locale.ENGLISH)),
+            List.of(
+                new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
+                JournalCheckup.of(journal)),
             Readiness::warn);
     this.attributes =
         new CheckupRounds(

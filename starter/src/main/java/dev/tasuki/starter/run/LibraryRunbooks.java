@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   private final CompletableFuture<RunbookSnapshot> first;
   private final Optional<BundleWatch> watch;
   private final ScheduledExecutorService looking;
+  private volatile Consumer<BundleOrigin> listener = _ -> {};
   private volatile Optional<RunbookSnapshot> replaced = Optional.empty();
 
   private LibraryRunbooks(
@@ -120,6 +122,12 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   @Override
+  public void onBundle(Consumer<BundleOrigin> listener) {
+    this.listener = listener;
+    var _ = first.thenRun(() -> bundleInForce().ifPresent(listener));
+  }
+
+  @Override
   public Optional<String> bundleRefused() {
     return watch.flatMap(BundleWatch::refused);
   }
@@ -145,7 +153,13 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       return;
     }
     try {
-      bundle.look().ifPresent(snapshot -> replaced = Optional.of(snapshot));
+      bundle
+          .look()
+          .ifPresent(
+              snapshot -> {
+                snapshot.bundle().ifPresent(listener);
+                replaced = Optional.of(snapshot);
+              });
     } catch (RuntimeException e) {
       LOG.error("another bundle cannot be loaded, by a mistake of Tasuki; the old one stays", e);
     }

@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The runbooks that can be started. */
@@ -23,6 +24,9 @@ public interface Runbooks {
   default Optional<BundleOrigin> bundleInForce() {
     return Optional.empty();
   }
+
+  /** Tells one listener of the bundle in force, and of each that replaces it. */
+  default void onBundle(Consumer<BundleOrigin> listener) {}
 
   /** Why the bundle that lies there now is not the one in force; absent if it is. */
   default Optional<String> bundleRefused() {

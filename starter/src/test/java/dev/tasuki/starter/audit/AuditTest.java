@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,7 +26,7 @@ final class AuditTest {
 
   private final ListAppender<ILoggingEvent> written = new ListAppender<>();
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private final Audit audit = new Audit(AT_NOON, meters);
+  private final Audit audit = new Audit(AT_NOON, meters, Journal.NONE);
 
   @BeforeEach
   void listen() {

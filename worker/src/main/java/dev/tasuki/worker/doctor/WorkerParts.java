@@ -19,6 +19,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
 import dev.tasuki.hands.SystemCheckup;
 import dev.tasuki.iam.LeastRights;
+import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.library.Library;
@@ -63,6 +64,7 @@ final class WorkerParts implements AutoCloseable {
     this.configuration = configuration;
     this.language = language;
     this.secrets = secrets;
+
     this.messages = Messages.of(WorkerParts.class, language);
     this.temporal =
         WorkflowServiceStubs.newServiceStubs(
@@ -86,6 +88,7 @@ final class WorkerParts implements AutoCloseable {
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
+    configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
     all.add(
         slack
             .<Checkup>map(api -> new SlackChannelCheckup(api, channel(), language))

@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.guards.Guards;
 import dev.tasuki.interpreter.locks.Locks;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.problem.RunbookError;
 import java.util.Optional;
 
 /** Runs action steps, and goes on with those that were interrupted or stood still. */
@@ -37,7 +38,15 @@ public final class Attempts {
     on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
     on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
-    on.timer(Purpose.BACKOFF, failedAttempts::rested);
+    on.timer(
+        Purpose.BACKOFF,
+        node -> {
+          if (run.step(node).code.equals(Optional.of(RunbookError.JOURNAL_UNREACHABLE))) {
+            goOn(node);
+          } else {
+            failedAttempts.rested(node);
+          }
+        });
     on.timer(Purpose.BETWEEN_TRIES, failedAttempts::rested);
     on.timer(Purpose.SETTLE, lost::settled);
     on.call(Purpose.PROBE, ProbeAnswer.class, lost::probed, lost::probeFailed);

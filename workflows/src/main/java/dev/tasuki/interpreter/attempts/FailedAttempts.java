@@ -20,6 +20,7 @@ import java.util.Optional;
 /** What follows when an attempt fails or is lost: backing off, settling, asking anew, failing. */
 final class FailedAttempts {
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
+  private static final Duration JOURNAL_AGAIN = Duration.ofSeconds(10);
   private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
   private final Run run;
@@ -73,6 +74,10 @@ final class FailedAttempts {
       }
       return;
     }
+    if (failure.code() == RunbookError.JOURNAL_UNREACHABLE) {
+      awaitJournal(node, failure);
+      return;
+    }
     // What was refused was not done: there is nothing to take back, and nothing to list.
     boolean untouched = run.memory.semantics >= 2 && failure.untouched() && !failure.unknown();
     step.began |= !untouched;
@@ -118,6 +123,21 @@ final class FailedAttempts {
     } else {
       run.ends.fail(node, failure);
     }
+  }
+
+  /** As in a pause, the attempt does not count and the step's time stands still. */
+  private void awaitJournal(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    step.attempt--;
+    step.attempts--;
+    if (run.ends.stopping(node)) {
+      atRest(node, failure);
+      return;
+    }
+    step.deadline = step.deadline.filter(_ -> step.attempt > 0);
+    step.stoppedAt = Optional.of(run.now);
+    run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.label(node) + " · journal");
+    step.detail = Run.cut(failure.code().id() + " " + failure.message(), 300);
   }
 
   /** The step was to stop, and this attempt did nothing; one before it still may have. */

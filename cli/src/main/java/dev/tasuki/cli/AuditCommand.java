@@ -1,0 +1,151 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.chain.JournalSegment;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.json.Json;
+import dev.tasuki.type.DurationText;
+import dev.tasuki.type.MomentText;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tasuki audit}. */
+@Command(
+    name = "audit",
+    description = "Lists from the journal who started, approved and ordered what.",
+    subcommands = {AuditVerifyCommand.class, AuditCommand.Head.class})
+final class AuditCommand extends JournalCommand {
+  private static final List<String> OF_PEOPLE =
+      List.of(
+          "start",
+          "decision",
+          "break-glass",
+          "command",
+          "answer",
+          "review",
+          "late-click",
+          "refusal",
+          "codec");
+
+  /** Printed at once, so that a year needs little memory. */
+  private static final int ROWS = 10_000;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "From then on: 30d, 2026-11-01, or 2026-11-01T09:00:00+09:00.")
+  Optional<String> since = Optional.empty();
+
+  @Option(names = "--until", paramLabel = "TIME", description = "Before then.")
+  Optional<String> until = Optional.empty();
+
+  @Option(names = "--person", paramLabel = "NAME", description = "Only what this person did.")
+  String person = "";
+
+  @Option(names = "--target", paramLabel = "NAME", description = "Only on this cluster or account.")
+  String target = "";
+
+  @Option(names = "--runbook", paramLabel = "ID", description = "Only of this runbook.")
+  String runbook = "";
+
+  @Option(
+      names = "--run",
+      paramLabel = "RUN",
+      description = "Every entry of this run and its children, by its whole id.")
+  String run = "";
+
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Such as decision,break-glass or intent,outcome; or all. Left out: what people did.")
+  List<String> kinds = new ArrayList<>();
+
+  @Option(
+      names = "--output",
+      paramLabel = "text|json",
+      description = "text for people (the default), json for programs.")
+  Output output = Output.text;
+
+  @Override
+  ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+      throws IOException {
+    List<String> wanted = kinds.isEmpty() && run.isEmpty() ? OF_PEOPLE : kinds;
+    JournalSearch search =
+        new JournalSearch(
+            since.map(this::moment).orElse(Instant.EPOCH),
+            until.map(this::moment).orElse(Instant.MAX),
+            wanted.contains("all") ? List.of() : wanted,
+            person.toLowerCase(Locale.ROOT),
+            target,
+            runbook,
+            run);
+    long count = search.in(store).gather(Gatherers.windowFixed(ROWS)).mapToLong(this::print).sum();
+    terminal().complain(text("audit.count", count));
+    return ExitCode.DONE;
+  }
+
+  /** Past {@link Terminal#print}, which would rewrite commands that people quoted. */
+  private int print(List<JournalRow> rows) {
+    if (output == Output.json) {
+      rows.forEach(row -> terminal().out().println(Json.write(row)));
+    } else {
+      TextTable table = new TextTable(text("audit.columns").split(",", -1), terminal().color());
+      for (JournalRow row : rows) {
+        String at =
+            DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                row.at().truncatedTo(ChronoUnit.SECONDS).atZone(terminal().zone()));
+        String about =
+            row.run().isEmpty() ? (row.runbook() + " " + row.target()).strip() : row.run();
+        table.row(
+            Stream.of(at, row.kind(), row.person(), about, row.step(), row.text())
+                .map(JournalEntry::line)
+                .toArray(String[]::new));
+      }
+      terminal().out().print(table.text());
+    }
+    return rows.size();
+  }
+
+  private Instant moment(String written) {
+    try {
+      return DurationText.parse(written)
+          .map(terminal().clock().instant()::minus)
+          .or(() -> written.contains(":") ? MomentText.parse(written) : Optional.empty())
+          .orElseGet(() -> LocalDate.parse(written).atStartOfDay(terminal().zone()).toInstant());
+    } catch (DateTimeException e) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("audit.time", written), e);
+    }
+  }
+
+  /** {@code tasuki audit head}. */
+  @Command(
+      name = "head",
+      description = "Prints the journal's head, to be kept elsewhere for audit verify --pin.")
+  static final class Head extends JournalCommand {
+    @Override
+    ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+        throws IOException {
+      terminal()
+          .print(
+              JournalSegment.read(store, Math.max(1, store.lastSegment())).signed().pin() + "\n");
+      return ExitCode.DONE;
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.journal.bundle.EvidenceCheck;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.payload.PayloadFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tasuki evidence}. */
+@Command(
+    name = "evidence",
+    description = "Makes and checks the evidence of a run: one file that stands alone.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {EvidenceCommand.Export.class, EvidenceCommand.Verify.class})
+final class EvidenceCommand extends CommandGroup {
+  /** {@code tasuki evidence export}. */
+  @Command(
+      name = "export",
+      description =
+          "Writes what was asked, decided and done in a run into a ZIP file, and checks it.")
+  static final class Export extends JournalCommand {
+    @Parameters(
+        paramLabel = "RUN",
+        descriptionKey = "whole-run",
+        description = "The run's whole id.")
+    String run = "";
+
+    @Option(
+        names = "--out",
+        paramLabel = "FILE",
+        description = "The new file; named after the run if left out.")
+    Optional<Path> out = Optional.empty();
+
+    @Option(
+        names = "--payloads",
+        paramLabel = "FOLDER",
+        description = "Where the sealed answers are; else evidence.folder of tasuki.yml.")
+    Optional<Path> payloads = Optional.empty();
+
+    @Override
+    ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+        throws IOException {
+      Path file = out.orElseGet(() -> Path.of(run.replaceAll("[^\\w-]", "_") + ".zip"));
+      EvidenceBundle bundle =
+          EvidenceBundle.of(
+              run,
+              store,
+              payloads
+                  .or(() -> configuration.flatMap(TasukiConfiguration::evidence))
+                  .map(PayloadFolder::new));
+      try {
+        bundle.write(file);
+      } catch (IOException e) {
+        throw new CliException(
+            ExitCode.NO, text("evidence.unwritten", file, e.getClass().getSimpleName()), e);
+      }
+      terminal().print(text("evidence.written", file) + "\n");
+      return check(this, bundle, keysOf(configuration), Output.text);
+    }
+  }
+
+  /** {@code tasuki evidence verify}. */
+  @Command(
+      name = "verify",
+      description = "Checks every part of an evidence bundle. Needs nothing but the file.")
+  static final class Verify extends TerminalCommand {
+    @Parameters(
+        paramLabel = "FILE",
+        descriptionKey = "evidence-file",
+        description = "What evidence export wrote.")
+    Path file = Path.of("");
+
+    @Option(
+        names = "--key",
+        paramLabel = "PUBLIC",
+        description = "A public key of the journal; any other signer is then refused. Repeatable.")
+    List<String> keys = new ArrayList<>();
+
+    @Option(
+        names = "--output",
+        paramLabel = "text|json",
+        description = "text for people (the default), json for programs.")
+    Output output = Output.text;
+
+    @Override
+    ExitCode execute() {
+      return check(this, EvidenceBundle.read(file), keys, output);
+    }
+  }
+
+  private static ExitCode check(
+      TerminalCommand command, EvidenceBundle bundle, List<String> keys, Output output) {
+    EvidenceCheck found = EvidenceCheck.of(bundle, keys);
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                command.text("audit.intact", found.entries(), found.head()),
+                command.text(found.whole() ? "evidence.whole" : "evidence.part", found.run())));
+    found.keys().forEach(key -> lines.add(command.text("audit.key", key)));
+    found.starterKeys().forEach(key -> lines.add(command.text("evidence.starter", key)));
+    if (keys.isEmpty()) {
+      lines.add(command.text("audit.no-key"));
+    }
+    return AuditVerifyCommand.tell(command, output, found, found.flaws(), lines);
+  }
+}

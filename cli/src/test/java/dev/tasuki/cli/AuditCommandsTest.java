@@ -1,0 +1,84 @@
+package dev.tasuki.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.store.Journals;
+import dev.tasuki.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class AuditCommandsTest {
+  private final Path folder;
+  private final Path file;
+
+  AuditCommandsTest(@TempDir Path folder) throws IOException {
+    this.folder = folder;
+    this.file = folder.resolve("tasuki.yml");
+    String said = run("keys", "new", "--journal", "--file", folder.resolve("key").toString()).out;
+    Files.writeString(file, said.substring(said.indexOf("\njournal:")) + "  folder: .\n");
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    try (Journal journal =
+        Journals.open(
+            "worker", configuration, Secrets.of(Map.of()), InstantSource.fixed(CommandRun.NOW))) {
+      for (String at :
+          List.of("2026-09-30T23:59:59Z", "2026-10-01T00:00:00Z", "2026-11-01T00:00:00Z")) {
+        journal
+            .report(
+                JournalEntry.of(
+                        "decision", Instant.parse(at), "hanako", "approve\u001b[2J", Map.of())
+                    .about("drain:prod-a:a", "gate"))
+            .join();
+      }
+    }
+  }
+
+  private CommandRun run(String... arguments) {
+    return CommandRun.of(Map.of("TASUKI_CONFIG", file.toString()), arguments);
+  }
+
+  @Test
+  void aMonthReachesFromItsFirstMomentToBeforeTheNextMonth() {
+    assertThat(
+            run("audit", "--since", "2026-10-01", "--until", "2026-11-01", "--person", "Hanako")
+                .out
+                .lines()
+                .skip(1))
+        .containsExactly(
+            "2026-10-01T00:00:00Z  decision  hanako  drain:prod-a:a  gate  approve [2J");
+    assertThat(run("audit", "--since", "30d", "--kind", "all", "--output", "json").out)
+        .hasLineCount(2)
+        .contains(Json.write("configuration"));
+  }
+
+  @Test
+  void whatIsNoJournalOrBundleIsNeverIntact(@TempDir Path empty) {
+    assertThat(run("audit", "verify").code).isZero();
+    assertThat(run("audit", "--journal", empty.toString(), "verify").code).isEqualTo(1);
+    assertThat(run("audit", "--journal", empty.resolve("none").toString()).code).isEqualTo(3);
+    assertThat(run("audit", "--since", "lately").code).isEqualTo(2);
+    assertThat(run("evidence", "verify", file.toString()).err).contains("no evidence bundle");
+    assertThat(run("evidence", "export", "drain").err).contains("has no run");
+  }
+
+  @Test
+  void aBundleWithoutStartAndEndSaysSoAndIsNotOverwritten() {
+    String zip = folder.resolve("run.zip").toString();
+    assertThat(run("evidence", "export", "drain:prod-a:a", "--out", zip).out)
+        .contains("INCOMPLETE");
+    assertThat(run("evidence", "export", "drain:prod-a:a", "--out", zip).code).isEqualTo(1);
+  }
+}

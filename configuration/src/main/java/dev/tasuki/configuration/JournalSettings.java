@@ -1,0 +1,52 @@
+package dev.tasuki.configuration;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Where the journal is kept, and who signs it.
+ *
+ * @param signing absent where it is only read
+ * @param verifying public keys of its writers by id, in base64; none of them is a starter's
+ * @param holds whether runs wait while the store is away
+ * @param fileDigest of the text of this tasuki.yml
+ */
+public record JournalSettings(
+    Location location,
+    Optional<Keys.Signing> signing,
+    SortedMap<String, String> verifying,
+    boolean holds,
+    String fileDigest) {
+  public JournalSettings {
+    verifying = TasukiConfiguration.sorted(verifying);
+  }
+
+  /** One of the stores. */
+  public sealed interface Location {}
+
+  /** An absolute folder that exists. */
+  public record InFolder(Path folder) implements Location {}
+
+  /**
+   * A bucket with Object Lock.
+   *
+   * @param prefix without a slash at either end
+   * @param retention for which nobody can delete an object
+   * @param accessKeyId with {@code secretAccessKey}; otherwise the SDK's default chain
+   */
+  public record InS3(
+      String bucket,
+      String prefix,
+      String region,
+      Duration retention,
+      Optional<String> endpoint,
+      Optional<SecretReference> accessKeyId,
+      Optional<SecretReference> secretAccessKey)
+      implements Location {}
+
+  /** The table {@code tasuki_journal} behind a JDBC URL that holds no password. */
+  public record InPostgresql(String url, String user, SecretReference password)
+      implements Location {}
+}

@@ -1,0 +1,91 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.problem.Place;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads {@code journal}. */
+final class JournalSettingsReader {
+  private static final ValueForm<String> BUCKET =
+      ValueForm.matching("[a-z0-9][a-z0-9.-]{2,62}", "name of a bucket", "write it without s3://");
+  private static final ValueForm<String> PREFIX =
+      ValueForm.matching("[\\w-]+(/[\\w-]+)*", "prefix of objects", "write it like tasuki/journal");
+  private static final ValueForm<Integer> DAYS =
+      ValueForm.number(5, 1, 36_500, "number of days", "write a number from 1 to 36500");
+
+  private JournalSettingsReader() {}
+
+  static JournalSettings journal(Binder in, Keys keys, String fileDigest) {
+    List<JournalSettings.Location> stores = new ArrayList<>();
+    in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
+    in.optional("s3", JournalSettingsReader::s3).ifPresent(stores::add);
+    in.optional("postgresql", JournalSettingsReader::postgresql).ifPresent(stores::add);
+    if (Stream.of("folder", "s3", "postgresql").filter(in::has).count() != 1) {
+      in.refuse(
+          in.yaml().place(),
+          "the journal needs exactly one store",
+          "write one of folder, s3 and postgresql");
+    }
+    SortedMap<String, String> verifying = KeysReader.publicKeys(in, "verifying", new TreeMap<>());
+    if (verifying.values().stream()
+        .anyMatch(
+            key -> keys.verifying().containsValue(key) || keys.reviewing().containsValue(key))) {
+      in.refuse(
+          "verifying",
+          "workers hold the journal's key, so it cannot be a starter's or a reviewer's",
+          "make another one: tasuki keys new --journal");
+    }
+    return new JournalSettings(
+        stores.isEmpty() ? new JournalSettings.InFolder(in.folder()) : stores.getFirst(),
+        in.optional(
+            "signing",
+            key ->
+                new Keys.Signing(key.required("id", KeysReader.ID).orElse(""), secret(key, "key"))),
+        verifying,
+        in.yaml()
+            .word("when-away", new TreeMap<>(Map.of("hold", true, "go-on", false)))
+            .orElse(true),
+        fileDigest);
+  }
+
+  private static JournalSettings.InS3 s3(Binder in) {
+    boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
+    return new JournalSettings.InS3(
+        in.required("bucket", BUCKET).orElse(""),
+        in.value("prefix", PREFIX).orElse("journal"),
+        in.required("region", ValueForms.REGION).orElse(""),
+        Duration.ofDays(in.required("retain-days", DAYS).orElse(1)),
+        in.value("endpoint", ValueForms::baseUrl),
+        fixed ? Optional.of(secret(in, "access-key-id")) : Optional.empty(),
+        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty());
+  }
+
+  private static JournalSettings.InPostgresql postgresql(Binder in) {
+    ValueForm<String> url =
+        (value, _) -> {
+          if (!value.text().matches("(?!.*(?i:password=|@))jdbc:postgresql://\\S+")) {
+            // Without its line, which may hold a password.
+            in.refuse(
+                Place.ofFile(value.place().file()),
+                "journal.postgresql.url is no JDBC URL, or holds a password",
+                "write jdbc:postgresql://HOST/DATABASE");
+          }
+          return Optional.of(value.text());
+        };
+    in.yaml().require("user");
+    return new JournalSettings.InPostgresql(
+        in.required("url", url).orElse(""),
+        in.yaml().text("user").orElse(""),
+        secret(in, "password"));
+  }
+
+  private static SecretReference secret(Binder in, String key) {
+    return in.required(key, ValueForms.secret(key)).orElse(new SecretReference(""));
+  }
+}

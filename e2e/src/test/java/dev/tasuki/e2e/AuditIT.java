@@ -1,0 +1,126 @@
+package dev.tasuki.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.journal.chain.JournalNames;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node is replaced; an auditor reads of it with the command line and a copy of the journal. */
+@ExtendWith(SharedSandbox.class)
+@Timeout(600)
+final class AuditIT {
+  private static String tasuki(int code, Object... arguments) {
+    Cli.Said said = Cli.run(Stream.of(arguments).map(Object::toString).toList());
+    assertThat(said.code()).as(said.text()).isEqualTo(code);
+    return said.text();
+  }
+
+  private static String verifierOfTheManual(Sandbox sandbox, Path copy) throws IOException {
+    String script =
+        Files.readString(SharedSandbox.home().resolve("docs/journal-format.md"))
+            .split("```(python)?", -1)[1];
+    Path python =
+        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
+            .fetch()
+            .python();
+    String key =
+        ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
+            .configuration()
+            .orElseThrow()
+            .journal()
+            .orElseThrow()
+            .verifying()
+            .firstEntry()
+            .getValue();
+    Process process =
+        new ProcessBuilder(python.toString(), "-c", script, copy.toString(), key)
+            .redirectErrorStream(true)
+            .start();
+    return new String(process.getInputStream().readAllBytes(), UTF_8);
+  }
+
+  @Test
+  void whatWasAskedDecidedAndDoneIsFoundAndProven(Sandbox sandbox, @TempDir Path desk)
+      throws IOException {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String run = recovery.alert();
+    RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
+    recovery.approve(run);
+    DecisionRequest late =
+        new DecisionRequest(
+            asked.gate(), asked.revision(), asked.digest(), Verdict.DENY, "too late", "late");
+    assertThat(sandbox.api().decide(run, sandbox.person("taro"), late).status()).isNotEqualTo(200);
+    recovery.assertReplacedOnce(recovery.awaitEnd(run));
+
+    Path copy = desk.resolve("copy");
+    String pin = tasuki(0, "audit", "head", "--config", sandbox.configuration()).strip();
+    assertThat(
+            tasuki(
+                0,
+                "audit",
+                "verify",
+                "--config",
+                sandbox.configuration(),
+                "--pin",
+                pin,
+                "--copy-to",
+                copy))
+        .contains("Intact")
+        .doesNotContain("Not checked");
+    assertThat(
+            tasuki(
+                0,
+                "audit",
+                "--journal",
+                copy,
+                "--since",
+                "1d",
+                "--target",
+                sandbox.clusterName(),
+                "--runbook",
+                "node-replace"))
+        .containsPattern("start +alert:main +" + run)
+        .containsPattern("decision +hanako +" + run + ".*approve: " + Pattern.quote(asked.ask()))
+        .containsPattern("late-click +taro +" + run)
+        .doesNotContainPattern("decision +taro +" + run);
+
+    Path file = desk.resolve("run.zip");
+    tasuki(0, "evidence", "export", run, "--config", sandbox.configuration(), "--out", file);
+    assertThat(tasuki(0, "evidence", "verify", file))
+        .contains("from its start to its end", "decisions were signed");
+    String entries =
+        new String(
+            Objects.requireNonNull(EvidenceBundle.read(file).parts().get("entries.jsonl")), UTF_8);
+    assertThat(entries)
+        .containsPattern("\"kind\":\"question\".*" + asked.digest())
+        .containsPattern("\"kind\":\"intent\".*hanako.*" + asked.digest());
+    for (String system : List.of("kubernetes", "aws")) {
+      assertThat(entries).containsPattern("\"action\":\"" + system + ".*\"auditIds\":\\[\"\\w");
+    }
+
+    assertThat(verifierOfTheManual(sandbox, copy)).contains(pin).doesNotContain("Traceback");
+    Files.delete(copy.resolve(JournalNames.segment(2)));
+    assertThat(tasuki(1, "audit", "verify", "--journal", copy))
+        .contains("TSK521: segment 2 is missing");
+  }
+}

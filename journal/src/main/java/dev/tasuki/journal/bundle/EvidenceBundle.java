@@ -1,0 +1,161 @@
+package dev.tasuki.journal.bundle;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.RunEntries;
+import dev.tasuki.journal.chain.JournalNames;
+import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.chain.ReadAhead;
+import dev.tasuki.journal.chain.SignedHead;
+import dev.tasuki.journal.chain.StoredEntry;
+import dev.tasuki.json.Json;
+import dev.tasuki.payload.PayloadStore;
+import dev.tasuki.payload.PayloadStoreException;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The evidence of a run and its children: its entries, the files that they name, and every head of
+ * the journal from its first entry to its last. The heads prove that no entry between them was left
+ * out, so that making a bundle needs no key.
+ *
+ * @param parts the content of the ZIP file, by name
+ */
+public record EvidenceBundle(SortedMap<String, byte[]> parts) {
+  static final String HEADS = "heads.jsonl";
+  static final String ENTRIES = "entries.jsonl";
+
+  /**
+   * Gathers it. What is damaged or missing is left for {@link EvidenceCheck} to tell.
+   *
+   * @throws RunbookException {@code RUN_UNKNOWN}
+   */
+  public static EvidenceBundle of(String run, JournalStore store, Optional<PayloadStore> payloads)
+      throws IOException {
+    List<JournalRow> rows =
+        run.isEmpty()
+            ? List.of()
+            : JournalSearch.ofRun(SignedHead.rootOf(run))
+                .in(store)
+                .filter(row -> SignedHead.rootOf(row.run()).equals(SignedHead.rootOf(run)))
+                .toList();
+    if (rows.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.RUN_UNKNOWN,
+          "the journal has no run \"%s\": write the whole id, as tasuki audit shows it"
+              .formatted(JournalEntry.line(run)));
+    }
+    String tag = SignedHead.tagOf(run);
+    StringBuilder heads = new StringBuilder();
+    List<String> lines = new ArrayList<>();
+    ReadAhead.segments(store, rows.getFirst().segment(), rows.getLast().segment())
+        .forEach(
+            segment -> {
+              heads.append(segment.signed().text());
+              List<String> own =
+                  segment.signed().head().entries().stream()
+                      .filter(item -> item.run().equals(tag))
+                      .map(SignedHead.Item::digest)
+                      .toList();
+              segment.lines().stream()
+                  .filter(line -> own.contains(Json.digestOfText(line)))
+                  .forEach(lines::add);
+            });
+    SortedMap<String, byte[]> parts = new TreeMap<>();
+    parts.put(HEADS, heads.toString().getBytes(UTF_8));
+    parts.put(ENTRIES, (String.join("\n", lines) + "\n").getBytes(UTF_8));
+    List<StoredEntry> entries = lines.stream().map(StoredEntry::read).toList();
+    for (String digest : files(entries)) {
+      store
+          .read(JournalNames.file(digest))
+          .or(() -> payloads.flatMap(from -> sealed(from, digest)))
+          .ifPresent(bytes -> parts.put(JournalNames.file(digest), bytes));
+    }
+    parts.putAll(EvidencePage.all(SignedHead.rootOf(run), entries));
+    return new EvidenceBundle(parts);
+  }
+
+  private static Optional<byte[]> sealed(PayloadStore payloads, String digest) {
+    try {
+      return payloads.get(digest);
+    } catch (PayloadStoreException e) {
+      throw new RunbookException(
+          RunbookError.PAYLOAD_UNREACHABLE, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Digests of definitions and sealed answers. */
+  static List<String> files(List<StoredEntry> entries) {
+    return entries.stream()
+        .flatMap(one -> Stream.of(one.named(RunEntries.DEFINITION), one.named(RunEntries.SEALED)))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  /** Into a new file that only its owner can read. */
+  public void write(Path file) throws IOException {
+    Files.createFile(
+        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (Map.Entry<String, byte[]> part : parts.entrySet()) {
+        zip.putNextEntry(new ZipEntry(part.getKey()));
+        zip.write(part.getValue());
+      }
+    }
+  }
+
+  /**
+   * Reads a file of anybody into memory; nothing is unpacked to disk.
+   *
+   * @throws RunbookException {@code JOURNAL_DAMAGED} if it is no ZIP file, has a name twice, or is
+   *     too large
+   */
+  public static EvidenceBundle read(Path file) {
+    SortedMap<String, byte[]> parts = new TreeMap<>();
+    int room = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 5);
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : zip.stream().filter(one -> !one.isDirectory()).toList()) {
+        byte[] bytes = zip.getInputStream(entry).readNBytes(room);
+        room -= bytes.length;
+        if (room == 0) {
+          throw new RunbookException(
+              RunbookError.JOURNAL_DAMAGED,
+              "the bundle unpacks to more than a fifth of this command's memory");
+        }
+        if (parts.put(entry.getName(), bytes) != null) {
+          throw new RunbookException(RunbookError.JOURNAL_DAMAGED, foreign(entry.getName()));
+        }
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_DAMAGED, "the file is no evidence bundle: " + e, e);
+    }
+    return new EvidenceBundle(parts);
+  }
+
+  static String foreign(String name) {
+    return "the file %s does not belong to the bundle".formatted(JournalEntry.line(name));
+  }
+
+  List<String> lines(String part) {
+    return new String(parts.getOrDefault(part, new byte[0]), UTF_8).lines().toList();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.tasuki.journal.bundle;
+
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.SignedEntries;
+import dev.tasuki.journal.chain.JournalNames;
+import dev.tasuki.journal.chain.SignedHead;
+import dev.tasuki.journal.chain.StoredEntry;
+import dev.tasuki.json.Json;
+import dev.tasuki.payload.PayloadStore;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Gatherers;
+
+/**
+ * What a bundle proves by itself.
+ *
+ * @param whole whether it reaches from the run's start to its end
+ * @param head the pin of its last segment, which {@code audit verify} finds in the journal
+ * @param keys that signed the journal
+ * @param starterKeys that signed starts and decisions
+ * @param flaws none if it is intact
+ */
+public record EvidenceCheck(
+    String run,
+    int entries,
+    boolean whole,
+    String head,
+    List<String> keys,
+    List<String> starterKeys,
+    List<String> flaws) {
+  /**
+   * Checks every part.
+   *
+   * @param trusted public keys of the journal; without any, the keys that signed are only named
+   * @throws RunbookException {@code JOURNAL_DAMAGED} if it cannot be read
+   */
+  public static EvidenceCheck of(EvidenceBundle bundle, Collection<String> trusted) {
+    List<SignedHead> heads = heads(bundle);
+    List<String> lines = bundle.lines(EvidenceBundle.ENTRIES);
+    if (heads.isEmpty() || lines.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_DAMAGED,
+          missing(heads.isEmpty() ? EvidenceBundle.HEADS : EvidenceBundle.ENTRIES));
+    }
+    List<StoredEntry> entries = lines.stream().map(StoredEntry::read).toList();
+    String run = SignedHead.rootOf(entries.getFirst().entry().run());
+    List<String> keys =
+        heads.stream().map(one -> JournalEntry.line(one.head().key())).distinct().toList();
+    List<String> flaws = new ArrayList<>();
+    Optional<SignedHead> before = Optional.empty();
+    for (SignedHead head : heads) {
+      flaws.addAll(head.flaws(before, trusted.isEmpty() ? keys : trusted));
+      before = Optional.of(head);
+    }
+    String tag = SignedHead.tagOf(run);
+    List<String> signed =
+        heads.stream()
+            .flatMap(one -> one.head().entries().stream())
+            .filter(item -> item.run().equals(tag))
+            .map(SignedHead.Item::digest)
+            .toList();
+    if (!signed.equals(lines.stream().map(Json::digestOfText).toList())) {
+      flaws.add(
+          "the entries are not the %d that the signed heads list for this run"
+              .formatted(signed.size()));
+    }
+    checkFiles(bundle, run, entries, flaws);
+    List<String> starterKeys = starterKeys(entries, flaws);
+    List<String> kinds =
+        entries.stream()
+            .map(StoredEntry::entry)
+            .filter(entry -> entry.run().equals(run))
+            .map(JournalEntry::kind)
+            .toList();
+    return new EvidenceCheck(
+        run,
+        entries.size(),
+        kinds.containsAll(List.of("start", "end")),
+        heads.getLast().pin(),
+        keys,
+        starterKeys,
+        flaws);
+  }
+
+  private static List<SignedHead> heads(EvidenceBundle bundle) {
+    try {
+      return bundle.lines(EvidenceBundle.HEADS).stream()
+          .gather(Gatherers.windowFixed(2))
+          .map(two -> SignedHead.read(two.getFirst(), two.getLast()))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw new RunbookException(RunbookError.JOURNAL_DAMAGED, missing(EvidenceBundle.HEADS), e);
+    }
+  }
+
+  private static void checkFiles(
+      EvidenceBundle bundle, String run, List<StoredEntry> entries, List<String> flaws) {
+    Map<String, String> wanted = new TreeMap<>();
+    EvidenceBundle.files(entries).forEach(digest -> wanted.put(JournalNames.file(digest), digest));
+    EvidencePage.all(run, entries)
+        .forEach((name, page) -> wanted.put(name, PayloadStore.digestOf(page)));
+    Map<String, byte[]> rest = new TreeMap<>(bundle.parts());
+    wanted.forEach(
+        (name, digest) -> {
+          byte[] found = rest.remove(name);
+          if (found == null || !PayloadStore.digestOf(found).equals(digest)) {
+            flaws.add(missing(name));
+          }
+        });
+    rest.keySet().removeAll(Set.of(EvidenceBundle.HEADS, EvidenceBundle.ENTRIES));
+    rest.keySet().forEach(name -> flaws.add(EvidenceBundle.foreign(name)));
+  }
+
+  private static List<String> starterKeys(List<StoredEntry> entries, List<String> flaws) {
+    Set<String> keys = new TreeSet<>();
+    for (StoredEntry one : entries) {
+      try {
+        SignedEntries.verifiedKey(one.entry()).map(JournalEntry::line).ifPresent(keys::add);
+      } catch (RunbookException | IllegalArgumentException e) {
+        flaws.add("the starter's signature in entry %d does not fit".formatted(one.number()));
+      }
+    }
+    return List.copyOf(keys);
+  }
+
+  private static String missing(String name) {
+    return "the file %s is missing or changed".formatted(name);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.tasuki.journal.bundle;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.chain.JournalNames;
+import dev.tasuki.journal.chain.StoredEntry;
+import dev.tasuki.message.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pages of a bundle, without scripts. A check makes them anew and compares, so their bytes are
+ * part of the format: another layout or wording needs other file names, with this one kept for old
+ * bundles.
+ */
+final class EvidencePage {
+  private static final List<String> OF_PEOPLE =
+      List.of("start", "decision", "break-glass", "command", "answer", "review", "end");
+  private static final List<String> OF_CHANGES = List.of("outcome", "lost", "probe");
+
+  private final Messages messages;
+  private final String run;
+  private final StringBuilder page = new StringBuilder();
+
+  private EvidencePage(String run, Locale language) {
+    this.run = run;
+    this.messages = Messages.of(EvidencePage.class, language);
+    page.append(
+        """
+      <!doctype html>
+      <html lang="%1$s"><meta charset="utf-8">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+      <title>%2$s</title>
+      <style>
+      body { font: 15px/1.5 sans-serif; margin: 2em auto; max-width: 75em; padding: 0 1em }
+      table { border-collapse: collapse; width: 100%% }
+      th, td { border-top: 1px solid #ccc; padding: .4em .6em; text-align: left; vertical-align: top }
+      td:last-child { overflow-wrap: anywhere; width: 55%% }
+      ul { margin: 0; padding-left: 1.2em } summary { color: #555 }
+      </style>
+      <h1>%2$s</h1>
+      <p>%3$s</p>
+      """
+            .formatted(
+                language.getLanguage(),
+                escaped(messages.text("title", run)),
+                messages.text("verify")));
+  }
+
+  /** By the names of their files. */
+  static Map<String, byte[]> all(String run, List<StoredEntry> entries) {
+    return Map.of(
+        "evidence.html",
+        new EvidencePage(run, Locale.ENGLISH).of(entries),
+        "evidence.ja.html",
+        new EvidencePage(run, Locale.JAPANESE).of(entries));
+  }
+
+  private byte[] of(List<StoredEntry> entries) {
+    table(
+        "people",
+        entries.stream().filter(one -> OF_PEOPLE.contains(one.entry().kind())).toList(),
+        false);
+    Set<String> answered =
+        entries.stream().flatMap(one -> one.named("intent").stream()).collect(Collectors.toSet());
+    table(
+        "changes",
+        entries.stream()
+            .filter(
+                one ->
+                    OF_CHANGES.contains(one.entry().kind())
+                        || (one.entry().kind().equals("intent")
+                            && !answered.contains(one.entry().id())))
+            .toList(),
+        false);
+    table("all", entries, true);
+    return page.append("</html>\n").toString().getBytes(UTF_8);
+  }
+
+  private void table(String title, List<StoredEntry> entries, boolean withDetails) {
+    page.append("<h2>")
+        .append(messages.text(title))
+        .append("</h2>\n<table><tr><th>")
+        .append(messages.text("columns").replace("|", "<th>"))
+        .append('\n');
+    for (StoredEntry one : entries) {
+      JournalEntry entry = one.entry();
+      String step =
+          entry.run().equals(run)
+              ? entry.step()
+              : entry.run().replace(run + ":", "") + " / " + entry.step();
+      page.append("<tr>");
+      Stream.of(entry.at().toString(), entry.kind(), entry.person(), step, entry.text())
+          .forEach(cell -> page.append("<td>").append(escaped(cell)));
+      if (withDetails) {
+        EvidenceBundle.files(List.of(one))
+            .forEach(
+                digest ->
+                    page.append(
+                        " <a href=\"%s\">%s</a>"
+                            .formatted(JournalNames.file(digest), messages.text("file"))));
+        page.append("<details><summary>#").append(one.number()).append("</summary>");
+        value(entry.details());
+        page.append("</details>");
+      } else if (entry.details().get("auditIds") instanceof List<?> ids) {
+        value(ids);
+      }
+      page.append('\n');
+    }
+    page.append("</table>\n");
+  }
+
+  private void value(@Nullable Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      page.append("<ul>");
+      fields.forEach(
+          (name, field) -> {
+            page.append("<li><b>").append(escaped(String.valueOf(name))).append("</b> ");
+            value(field);
+          });
+      page.append("</ul>");
+    } else if (value instanceof List<?> items) {
+      page.append("<ul>");
+      items.forEach(
+          item -> {
+            page.append("<li>");
+            value(item);
+          });
+      page.append("</ul>");
+    } else {
+      page.append(escaped(String.valueOf(value)));
+    }
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+  }
+}

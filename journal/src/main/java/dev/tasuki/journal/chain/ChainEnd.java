@@ -1,0 +1,157 @@
+package dev.tasuki.journal.chain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.json.Json;
+import java.io.IOException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Follows the end of the chain and adds to it. Writers need no lock: the store gives the next
+ * number to one of them, and the others read that segment and try the number after it. Not
+ * thread-safe.
+ */
+final class ChainEnd {
+  private static final int SEGMENTS_READ_AT_START = 1_000;
+  private static final int IDS_REMEMBERED = 50_000;
+
+  private final JournalStore store;
+  private final ChainedJournal.Writer writer;
+  private final String publicKey;
+
+  /** Id of an entry → who wrote it. */
+  private final SequencedMap<String, String> recent = new LinkedHashMap<>();
+
+  private Optional<SignedHead> last = Optional.empty();
+  private long endAtStart;
+
+  ChainEnd(JournalStore store, ChainedJournal.Writer writer) {
+    this.store = store;
+    this.writer = writer;
+    this.publicKey = writer.key().publicText();
+  }
+
+  Optional<SignedHead> last() {
+    return last;
+  }
+
+  long number() {
+    return last.map(signed -> signed.head().segment()).orElse(0L);
+  }
+
+  /** Checks that what was seen last is still there, and reads what others have added. */
+  void follow() throws IOException {
+    if (last.isEmpty()) {
+      endAtStart = store.lastSegment();
+      ReadAhead.segments(store, Math.max(1, endAtStart - SEGMENTS_READ_AT_START + 1), endAtStart)
+          .forEach(this::check);
+    } else if (!stillThere(last.get())) {
+      throw JournalSegment.damaged("segment %d was removed or replaced".formatted(number()));
+    }
+    readOn();
+    if (number() < endAtStart) {
+      throw JournalSegment.damaged("segment %d is missing".formatted(number() + 1));
+    }
+  }
+
+  private boolean stillThere(SignedHead seen) throws IOException {
+    return store
+        .read(JournalNames.segment(number()))
+        .filter(bytes -> new String(bytes, UTF_8).startsWith(seen.text()))
+        .isPresent();
+  }
+
+  private void readOn() throws IOException {
+    for (var next = JournalSegment.find(store, number() + 1);
+        next.isPresent();
+        next = JournalSegment.find(store, number() + 1)) {
+      check(next.get());
+    }
+  }
+
+  /** To build on a forged segment would be to sign it. */
+  private void check(JournalSegment segment) {
+    List<String> flaws = segment.flaws(last, writer.trusted());
+    if (!flaws.isEmpty()) {
+      throw JournalSegment.damaged(flaws.getFirst());
+    }
+    accept(segment.signed());
+  }
+
+  private void accept(SignedHead signed) {
+    last = Optional.of(signed);
+    signed.head().entries().forEach(item -> recent.put(item.id(), signed.head().writer()));
+    while (recent.size() > IDS_REMEMBERED) {
+      recent.pollFirstEntry();
+    }
+  }
+
+  /**
+   * Stores those that are not there yet, and tells each of them. May be repeated after a failure.
+   */
+  void store(List<WaitingEntry> entries) throws IOException {
+    follow();
+    for (var open = unstored(entries); !open.isEmpty(); open = unstored(entries)) {
+      JournalSegment segment = next(open);
+      long wanted = number() + 1;
+      if (store.create(JournalNames.segment(wanted), segment.bytes())) {
+        accept(segment.signed());
+      } else {
+        readOn();
+        if (number() < wanted) {
+          throw new IOException("segment %d cannot be read".formatted(wanted));
+        }
+      }
+    }
+  }
+
+  private Collection<WaitingEntry> unstored(List<WaitingEntry> entries) {
+    Map<String, WaitingEntry> open = new LinkedHashMap<>();
+    for (WaitingEntry entry : entries) {
+      if (recent.containsKey(entry.id)) {
+        entry.stored.complete(entry.sent && writer.name().equals(recent.get(entry.id)));
+      } else if (!entry.stored.isDone()) {
+        open.putIfAbsent(entry.id, entry);
+      }
+    }
+    return open.values();
+  }
+
+  private JournalSegment next(Collection<WaitingEntry> entries) {
+    long first = last.map(SignedHead::nextEntry).orElse(1L);
+    String previous = last.map(signed -> signed.head().entries().getLast().digest()).orElse("");
+    List<String> lines = new ArrayList<>();
+    List<SignedHead.Item> items = new ArrayList<>();
+    for (WaitingEntry entry : entries) {
+      entry.sent = true;
+      String line =
+          "{\"number\":"
+              + (first + lines.size())
+              + ",\"previous\":\""
+              + previous
+              + "\",\"entry\":"
+              + entry.json
+              + "}";
+      previous = Json.digestOfText(line);
+      lines.add(line);
+      items.add(new SignedHead.Item(entry.id, entry.tag, previous));
+    }
+    SignedHead.Head head =
+        new SignedHead.Head(
+            number() + 1,
+            last.map(SignedHead::digest).orElse(""),
+            first,
+            writer.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+            writer.name(),
+            publicKey,
+            items);
+    return new JournalSegment(SignedHead.sign(head, writer.key()), lines);
+  }
+}

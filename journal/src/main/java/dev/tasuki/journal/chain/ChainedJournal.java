@@ -1,0 +1,242 @@
+package dev.tasuki.journal.chain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.signature.LineKey;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The journal of one process. One thread stores all that waits as one segment, and tries until it
+ * succeeds.
+ */
+public final class ChainedJournal implements Journal {
+  private static final Logger LOG = LoggerFactory.getLogger(ChainedJournal.class);
+  private static final String SLOW = "its store does not answer in time";
+  private static final int MOST_WAITING = 20_000;
+  private static final int MOST_IN_SEGMENT = 500;
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+
+  /**
+   * Who writes.
+   *
+   * @param name of this process and no other
+   * @param trusted public keys of all writers, its own too
+   * @param holds whether callers fail while the store is away
+   * @param patience how long a caller waits
+   */
+  public record Writer(
+      String name,
+      LineKey key,
+      List<String> trusted,
+      boolean holds,
+      Duration patience,
+      InstantSource clock) {}
+
+  private record Outage(long sinceNanos, String why) {}
+
+  private final JournalStore store;
+  private final Writer writer;
+  private final ChainEnd end;
+  private final JournalUpkeep upkeep;
+  private final BlockingQueue<WaitingEntry> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+  private final Set<String> attached = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> files = new ConcurrentHashMap<>();
+  private final AtomicLong dropped = new AtomicLong();
+  private final Thread thread;
+  private volatile Optional<Outage> outage = Optional.empty();
+  private volatile CompletableFuture<Boolean> newest = CompletableFuture.completedFuture(true);
+  private volatile boolean closed;
+
+  /** The store's work under way, which may hang without failing. */
+  private volatile Optional<Outage> unanswered = Optional.empty();
+
+  /** Begins at once; the store need not be there. It is closed with this journal. */
+  public ChainedJournal(JournalStore store, Writer writer) {
+    this.store = store;
+    this.writer = writer;
+    this.end = new ChainEnd(store, writer);
+    this.upkeep = new JournalUpkeep(store);
+    this.thread = Thread.ofPlatform().name("tasuki-journal").daemon().start(this::work);
+  }
+
+  @Override
+  public void append(List<JournalEntry> entries) {
+    var _ = appended(entries);
+  }
+
+  @Override
+  public boolean appendFirst(JournalEntry entry) {
+    return appended(List.of(entry));
+  }
+
+  private boolean appended(List<JournalEntry> entries) {
+    // Nobody waits for a store that has been away for longer than that already.
+    long deadline =
+        away().map(Outage::sinceNanos).orElseGet(System::nanoTime) + writer.patience().toNanos();
+    if (writer.holds() && deadline - System.nanoTime() <= 0) {
+      throw unreachable();
+    }
+    List<CompletableFuture<Boolean>> all =
+        entries.stream().map(entry -> queue(entry, !writer.holds())).toList();
+    if (all.stream().allMatch(stored -> await(stored, deadline))) {
+      return all.stream().allMatch(CompletableFuture::resultNow);
+    }
+    if (writer.holds()) {
+      all.forEach(stored -> stored.cancel(false));
+      throw unreachable();
+    }
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> report(JournalEntry entry) {
+    CompletableFuture<Boolean> stored = queue(entry, true);
+    return writer.holds() ? CompletableFuture.allOf(stored) : CompletableFuture.allOf();
+  }
+
+  private CompletableFuture<Boolean> queue(JournalEntry entry, boolean happensAnyway) {
+    WaitingEntry one = new WaitingEntry(entry);
+    if (waiting.offer(one)) {
+      newest = one.stored;
+    } else {
+      dropped.addAndGet(happensAnyway ? 1 : 0);
+      one.stored.completeExceptionally(unreachable());
+    }
+    return one.stored;
+  }
+
+  private static boolean await(CompletableFuture<Boolean> stored, long deadlineNanos) {
+    try {
+      stored.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException | CancellationException e) {
+      return false;
+    }
+  }
+
+  private RunbookException unreachable() {
+    return new RunbookException(
+        RunbookError.JOURNAL_UNREACHABLE,
+        "nothing is done until the journal can be written: " + trouble().orElse(SLOW));
+  }
+
+  @Override
+  public void attach(String digest, Supplier<String> text) {
+    if (!attached.contains(digest)) {
+      files.computeIfAbsent(digest, _ -> text.get());
+    }
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return away().map(Outage::why);
+  }
+
+  private Optional<Outage> away() {
+    return outage.or(
+        () ->
+            unanswered.filter(
+                work -> System.nanoTime() - work.sinceNanos() > writer.patience().toNanos()));
+  }
+
+  private void work() {
+    List<WaitingEntry> batch = new ArrayList<>();
+    try {
+      while (!closed) {
+        waiting.drainTo(batch, MOST_IN_SEGMENT - batch.size());
+        unanswered = Optional.of(new Outage(System.nanoTime(), SLOW));
+        store(batch);
+        unanswered = Optional.empty();
+        batch.removeIf(entry -> entry.stored.isDone());
+        if (outage.isPresent()) {
+          Thread.sleep(BETWEEN_TRIES);
+        } else {
+          Optional.ofNullable(waiting.poll(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS))
+              .ifPresent(batch::add);
+        }
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void store(List<WaitingEntry> batch) {
+    long began = System.nanoTime();
+    try {
+      for (Map.Entry<String, String> file : Map.copyOf(files).entrySet()) {
+        store.create(JournalNames.file(file.getKey()), file.getValue().getBytes(UTF_8));
+        attached.add(file.getKey());
+        files.remove(file.getKey());
+      }
+      end.store(batch);
+      end.last().ifPresent(upkeep::reached);
+      outage.ifPresent(_ -> LOG.info("the journal is written again"));
+      outage = Optional.empty();
+      if (dropped.get() > 0 && waiting.size() < MOST_WAITING / 2) {
+        long count = dropped.getAndSet(0);
+        var _ =
+            report(
+                JournalEntry.of(
+                    "dropped", writer.clock().instant(), "", Long.toString(count), Map.of()));
+      }
+    } catch (IOException | RuntimeException e) {
+      String why =
+          JournalEntry.line(
+              e instanceof RunbookException ? String.valueOf(e.getMessage()) : e.toString());
+      if (outage.isEmpty() && !closed) {
+        LOG.error(
+            "{}: the journal cannot be written: {}", RunbookError.JOURNAL_UNREACHABLE.id(), why);
+        // Also keeps a store that can only be read from passing as mended.
+        var _ = report(JournalEntry.of("outage", writer.clock().instant(), "", why, Map.of()));
+      }
+      outage = Optional.of(new Outage(outage.map(Outage::sinceNanos).orElse(began), why));
+    }
+  }
+
+  /** Gives what waits a few seconds to be stored. */
+  @Override
+  public void close() {
+    if (!await(newest, System.nanoTime() + writer.patience().toNanos())) {
+      LOG.error(
+          "{}: the process ends before all its entries are in the journal",
+          RunbookError.JOURNAL_UNREACHABLE.id());
+    }
+    closed = true;
+    thread.interrupt();
+    try {
+      if (thread.join(writer.patience())) {
+        upkeep.finish(writer.patience());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    store.close();
+  }
+}

@@ -1,0 +1,125 @@
+package dev.tasuki.journal.chain;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds entries by the indexes, and checks no signature. A text or list that is empty fits
+ * everything.
+ *
+ * @param since included
+ * @param until not included
+ * @param run a whole id; its children fit too
+ */
+public record JournalSearch(
+    Instant since,
+    Instant until,
+    List<String> kinds,
+    String person,
+    String target,
+    String runbook,
+    String run) {
+  /** An entry is stored after it happened, unless clocks differ by more than this. */
+  private static final Duration CLOCKS = Duration.ofDays(1);
+
+  /** All of one run. */
+  public static JournalSearch ofRun(String run) {
+    return new JournalSearch(Instant.EPOCH, Instant.MAX, List.of(), "", "", "", run);
+  }
+
+  /** What fits, in the order of the journal. The stream throws {@link UncheckedIOException}. */
+  public Stream<JournalRow> in(JournalStore store) throws IOException {
+    long last = store.lastSegment();
+    long full = last / JournalNames.VOLUME;
+    return ReadAhead.of(
+            store,
+            firstVolume(store, last),
+            full,
+            volume ->
+                store
+                    .read(JournalNames.index(volume))
+                    // Nothing verifies an index of a volume that is not full.
+                    .filter(_ -> volume < full)
+                    .map(index -> candidates(volume, index))
+                    .orElseGet(() -> JournalRow.ofVolume(store, volume, last)))
+        .flatMap(List::stream)
+        .filter(this::fits);
+  }
+
+  private long firstVolume(JournalStore store, long last) throws IOException {
+    long low = 0;
+    long high = last / JournalNames.VOLUME;
+    while (low < high) {
+      long middle = (low + high) / 2;
+      Instant closed =
+          JournalSegment.read(store, (middle + 1) * JournalNames.VOLUME).signed().head().at();
+      if (closed.plus(CLOCKS).isBefore(since)) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** Decodes only the lines in which a wanted word stands. */
+  private List<JournalRow> candidates(long volume, byte[] index) {
+    String bytes = new String(index, ISO_8859_1);
+    List<JournalRow> rows = new ArrayList<>();
+    try {
+      if (Instant.ofEpochMilli(Long.parseLong(bytes, 0, bytes.indexOf('\n'), 10)).isAfter(until)) {
+        return rows;
+      }
+      String word = new String(word().getBytes(UTF_8), ISO_8859_1);
+      for (int at = bytes.indexOf(word); at >= 0; ) {
+        int start = bytes.lastIndexOf('\n', at) + 1;
+        int end = bytes.indexOf('\n', at);
+        if (kindFits(bytes, start)) {
+          rows.add(JournalRow.parse(new String(index, start, end - start, UTF_8)));
+        }
+        at = end < 0 ? end : bytes.indexOf(word, end);
+      }
+      return rows;
+    } catch (NumberFormatException | IndexOutOfBoundsException e) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_DAMAGED,
+          "%s is not what the segments say".formatted(JournalNames.index(volume)),
+          e);
+    }
+  }
+
+  private String word() {
+    return "\t"
+        + Stream.of(run, person, runbook, target)
+            .filter(word -> !word.isEmpty())
+            .findFirst()
+            .orElse("");
+  }
+
+  private boolean kindFits(String index, int lineStart) {
+    int start = lineStart;
+    for (int cell = 0; cell < 3; cell++) {
+      start = index.indexOf('\t', start) + 1;
+    }
+    return kinds.isEmpty() || kinds.contains(index.substring(start, index.indexOf('\t', start)));
+  }
+
+  private boolean fits(JournalRow row) {
+    return !row.at().isBefore(since)
+        && row.at().isBefore(until)
+        && (kinds.isEmpty() || kinds.contains(row.kind()))
+        && (person.isEmpty() || person.equals(row.person()))
+        && (target.isEmpty() || target.equals(row.target()))
+        && (runbook.isEmpty() || runbook.equals(row.runbook()))
+        && (run.isEmpty() || (row.run() + ":").startsWith(run + ":"));
+  }
+}

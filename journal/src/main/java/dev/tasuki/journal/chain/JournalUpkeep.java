@@ -1,0 +1,77 @@
+package dev.tasuki.journal.chain;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a writer does beside appending: it logs the head, and has full volumes indexed. Not
+ * thread-safe.
+ */
+final class JournalUpkeep {
+  private static final Logger LOG = LoggerFactory.getLogger(JournalUpkeep.class);
+  private static final Duration BETWEEN_PINS = Duration.ofSeconds(10);
+
+  private final JournalStore store;
+  private final ExecutorService indexing =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("tasuki-journal-index").daemon().factory());
+  private Optional<SignedHead> unlogged = Optional.empty();
+  private long loggedNanos = System.nanoTime() - BETWEEN_PINS.toNanos();
+  private long seen;
+
+  JournalUpkeep(JournalStore store) {
+    this.store = store;
+  }
+
+  void reached(SignedHead head) {
+    long number = head.head().segment();
+    if (number / JournalNames.VOLUME > seen / JournalNames.VOLUME) {
+      indexing.execute(() -> index(number / JournalNames.VOLUME));
+    }
+    if (number > seen) {
+      unlogged = Optional.of(head);
+    }
+    seen = number;
+    if (System.nanoTime() - loggedNanos >= BETWEEN_PINS.toNanos()) {
+      logHead();
+    }
+  }
+
+  private void logHead() {
+    unlogged.ifPresent(
+        head -> {
+          LOG.info("journal head {}", head.pin());
+          loggedNanos = System.nanoTime();
+        });
+    unlogged = Optional.empty();
+  }
+
+  /** All that are missing at the end, the oldest first, so that a crash leaves no hole. */
+  private void index(long fullVolumes) {
+    try {
+      long first = fullVolumes;
+      while (first > 0 && store.read(JournalNames.index(first - 1)).isEmpty()) {
+        first--;
+      }
+      for (long volume = first; volume < fullVolumes; volume++) {
+        store.create(
+            JournalNames.index(volume),
+            JournalRow.index(JournalRow.ofVolume(store, volume, Long.MAX_VALUE)));
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("an index of the journal is left for later; searches are slower meanwhile", e);
+    }
+  }
+
+  void finish(Duration patience) throws InterruptedException {
+    logHead();
+    indexing.shutdown();
+    indexing.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+  }
+}

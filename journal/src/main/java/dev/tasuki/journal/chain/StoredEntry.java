@@ -1,0 +1,42 @@
+package dev.tasuki.journal.chain;
+
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One line of a segment.
+ *
+ * @param number in the whole journal, from 1
+ * @param previous digest of the line of the entry before; empty in the first
+ */
+public record StoredEntry(long number, String previous, JournalEntry entry) {
+  public StoredEntry {
+    Objects.requireNonNull(previous);
+    Objects.requireNonNull(entry);
+  }
+
+  /**
+   * Reads a line.
+   *
+   * @throws RunbookException {@code JOURNAL_DAMAGED}
+   */
+  public static StoredEntry read(String line) {
+    try {
+      return Optional.ofNullable(Json.read(line, StoredEntry.class))
+          .orElseThrow(IllegalArgumentException::new);
+    } catch (IllegalArgumentException e) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_DAMAGED, "a line of the journal is no entry", e);
+    }
+  }
+
+  /** The digests that a detail names: none or one. */
+  public List<String> named(String detail) {
+    return entry.details().get(detail) instanceof String digest ? List.of(digest) : List.of();
+  }
+}

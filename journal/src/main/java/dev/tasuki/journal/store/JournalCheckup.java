@@ -1,0 +1,86 @@
+package dev.tasuki.journal.store;
+
+import dev.tasuki.checkup.Checkup;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.chain.JournalSegment;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Whether the journal can be used. Trouble leaves a process ready, so that people can still pause
+ * and look.
+ */
+public final class JournalCheckup implements Checkup {
+  private static final String PART = "journal";
+  private final Supplier<Optional<String>> trouble;
+  private final Locale language;
+
+  private JournalCheckup(Supplier<Optional<String>> trouble, Locale language) {
+    this.trouble = trouble;
+    this.language = language;
+  }
+
+  /** Of a running process. */
+  public static Checkup of(Journal journal) {
+    return new JournalCheckup(journal::trouble, Locale.ENGLISH);
+  }
+
+  /** For the doctor, who tries the key and reads the last segment, and writes nothing. */
+  public static Checkup of(JournalSettings settings, Secrets secrets, Locale language) {
+    return new JournalCheckup(() -> read(settings, secrets), language);
+  }
+
+  private static Optional<String> read(JournalSettings settings, Secrets secrets) {
+    try (JournalStore store = Journals.store(settings.location(), secrets)) {
+      var _ = Journals.key(settings, secrets);
+      long last = store.lastSegment();
+      return last == 0
+          ? Optional.empty()
+          : JournalSegment.read(store, last)
+              .signed()
+              .flaws(Optional.empty(), settings.verifying().values())
+              .stream()
+              .findFirst();
+    } catch (IOException e) {
+      return Optional.of("the journal cannot be read: " + e);
+    } catch (RunbookException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public String part() {
+    return PART;
+  }
+
+  @Override
+  public Diagnosis.Condition unseen() {
+    return Diagnosis.Condition.DEGRADED;
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    return List.of(
+        trouble
+            .get()
+            .map(
+                why ->
+                    Diagnosis.degraded(
+                        PART,
+                        Sentences.in(why, language),
+                        Sentences.in("docs/journal.md says how to mend it", language)))
+            .orElseGet(
+                () ->
+                    Diagnosis.good(
+                        PART, Sentences.in("its key signs and its store can be read", language))));
+  }
+}

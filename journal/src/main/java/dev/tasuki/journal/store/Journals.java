@@ -1,0 +1,114 @@
+package dev.tasuki.journal.store;
+
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.installation.Release;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.chain.ChainedJournal;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.signature.LineKey;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Opens the journal that a tasuki.yml names. */
+public final class Journals {
+  /** Less than the ten seconds of a workflow task, twice over. */
+  private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+  private Journals() {}
+
+  /** Connects on first use. */
+  public static JournalStore store(JournalSettings.Location location, Secrets secrets) {
+    return switch (location) {
+      case JournalSettings.InFolder at -> new JournalFolder(at.folder());
+      case JournalSettings.InS3 at -> new JournalBucket(at, secrets);
+      case JournalSettings.InPostgresql at -> new JournalTable(at, secrets);
+    };
+  }
+
+  /**
+   * The journal of a process, whose first entry is the configuration.
+   *
+   * @param role {@code starter} or {@code worker}
+   * @throws RunbookException {@code KEY_UNUSABLE}, {@code SECRET_UNRESOLVED}
+   */
+  public static Journal open(
+      String role, TasukiConfiguration configuration, Secrets secrets, InstantSource clock) {
+    if (configuration.journal().isEmpty()) {
+      return Journal.NONE;
+    }
+    JournalSettings settings = configuration.journal().get();
+    String name = role + "-" + UUID.randomUUID().toString().substring(0, 13);
+    ChainedJournal.Writer writer =
+        new ChainedJournal.Writer(
+            name,
+            key(settings, secrets),
+            List.copyOf(settings.verifying().values()),
+            settings.holds(),
+            PATIENCE,
+            clock);
+    Journal journal = new ChainedJournal(store(settings.location(), secrets), writer);
+    var _ =
+        journal.report(
+            JournalEntry.of(
+                "configuration",
+                clock.instant(),
+                "",
+                name + " " + settings.fileDigest(),
+                details(configuration, settings)));
+    return journal;
+  }
+
+  static LineKey key(JournalSettings settings, Secrets secrets) {
+    return settings
+        .signing()
+        .map(signing -> new LineKey(signing.id(), secrets.find(signing.key())))
+        .filter(key -> settings.verifying().containsValue(key.publicText()))
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.KEY_UNUSABLE,
+                    "journal.signing has to name a key whose public half is under journal.verifying: tasuki keys new --journal"));
+  }
+
+  /** What says who may do what. Tokens, addresses and references to secrets stay out. */
+  private static Map<String, Object> details(
+      TasukiConfiguration configuration, JournalSettings settings) {
+    Map<String, Object> groups = new TreeMap<>();
+    configuration.people().groups().forEach((name, group) -> groups.put(name, group.members()));
+    Map<String, Object> environments = new TreeMap<>();
+    configuration
+        .clusters()
+        .forEach((name, cluster) -> environments.put(name, cluster.environment()));
+    configuration
+        .accounts()
+        .forEach((name, account) -> environments.put(name, account.environment()));
+    return Map.of(
+        "file",
+        settings.fileDigest(),
+        "version",
+        Release.VERSION,
+        "policy",
+        configuration.policy(),
+        "groups",
+        groups,
+        "environments",
+        environments,
+        "starterKeys",
+        configuration.keys().verifying(),
+        "reviewerKeys",
+        configuration.keys().reviewing(),
+        "journalKeys",
+        settings.verifying(),
+        "holds",
+        settings.holds());
+  }
+}

@@ -1,0 +1,158 @@
+package dev.tasuki.journal;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.record.AnswerRecord;
+import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.StartRecord;
+import dev.tasuki.run.RunView;
+import dev.tasuki.signature.Verifier;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The entries that a run makes. Each has the same id when a workflow task is repeated.
+ *
+ * @param execution Temporal's run id, which is another one after a reset
+ */
+public record RunEntries(
+    RunReference run, String execution, String target, Verifier keys, Instant now) {
+  /** The detail that names a definition, which is attached to the journal. */
+  public static final String DEFINITION = "definition";
+
+  /** The detail that names a sealed answer in the payload store. */
+  public static final String SEALED = "sealed";
+
+  /** A child's start names no person, since nobody signed it. */
+  public JournalEntry start(Signed<StartRecord> signed, boolean child) {
+    StartRecord start = signed.body();
+    Map<String, Object> details =
+        SignedEntries.details(child ? Signed.unsigned(start) : signed, keys);
+    details.put(DEFINITION, start.definitionDigest());
+    details.put("firstRunId", run.firstRunId());
+    return entry(
+        "start",
+        "",
+        "",
+        child ? "" : start.requester().name(),
+        SignedEntries.withReason(start.mode().word(), start.reason()),
+        details);
+  }
+
+  public JournalEntry question(RunView.Question asked) {
+    return entry(
+        "question",
+        asked.gate(),
+        asked.revision() + asked.digest(),
+        "",
+        asked.ask(),
+        Map.of("question", asked));
+  }
+
+  public JournalEntry form(RunView.Form form) {
+    return entry(
+        "form",
+        form.path(),
+        Integer.toString(form.revision()),
+        "",
+        form.text(),
+        Map.of("form", form));
+  }
+
+  public JournalEntry hold(RunView.Held held) {
+    return entry(
+        "hold",
+        held.path(),
+        Integer.toString(held.revision()),
+        "",
+        held.why(),
+        Map.of("hold", held));
+  }
+
+  public JournalEntry evidence(RunView.Evidence sealed) {
+    return entry(
+        "evidence",
+        sealed.path(),
+        sealed.digest(),
+        "",
+        sealed.title(),
+        Map.of(SEALED, sealed.digest()));
+  }
+
+  /** What a person said, and the run counts while these questions are open. */
+  public JournalEntry counted(Signed<?> signed, String clickId, List<RunView.Question> open) {
+    JournalEntry sent = SignedEntries.sent(signed, keys).orElseThrow();
+    String kind = signed.body() instanceof AnswerRecord ? "answer" : "command";
+    String text = sent.text();
+    if (signed.body() instanceof DecisionRecord decision) {
+      kind = decision.breakGlass() ? "break-glass" : "decision";
+      text +=
+          open.stream()
+              .filter(asked -> asked.gate().equals(decision.gate()))
+              .findFirst()
+              .map(asked -> ": " + asked.ask())
+              .orElse("");
+    }
+    return entry(
+        kind, sent.step(), sent.person() + "\n" + clickId, sent.person(), text, sent.details());
+  }
+
+  /** A decision that waited for a worker and does not count. */
+  public JournalEntry uncounted(DecisionRecord decision, String why) {
+    return entry(
+        "late-click", decision.gate(), decision.clickId(), decision.person().name(), why, Map.of());
+  }
+
+  /** An attempt of which the run does not know what it did. */
+  public JournalEntry lost(String action, ActionCall call, String why) {
+    return entry(
+        "lost",
+        call.step(),
+        call.group() + "/" + call.attempt(),
+        "",
+        action + ": " + why,
+        Map.of("token", call.token(), "attempt", call.attempt()));
+  }
+
+  public JournalEntry end(RunView view) {
+    List<String> steps =
+        view.steps().stream().map(step -> step.path() + ": " + step.state().word()).toList();
+    return entry(
+        "end",
+        "",
+        view.state().word(),
+        "",
+        view.now(),
+        Map.of(
+            "outcome",
+            view.state(),
+            "changes",
+            view.changes(),
+            "steps",
+            steps,
+            "outputs",
+            view.outputs(),
+            "notes",
+            view.notes()));
+  }
+
+  private JournalEntry entry(
+      String kind, String step, String key, String person, String text, Map<String, ?> details) {
+    String id =
+        JournalEntry.shortDigest(String.join("\n", kind, run.workflowId(), execution, step, key));
+    return new JournalEntry(
+        id,
+        kind,
+        now,
+        person,
+        run.workflowId(),
+        run.runbook(),
+        target,
+        step,
+        text,
+        new TreeMap<>(details));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.tasuki.starter.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.SwitchRecord;
+import dev.tasuki.record.SwitchScope;
+import dev.tasuki.signature.Signer;
+import dev.tasuki.signature.SigningKeys;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class StarterJournalTest {
+  private final List<JournalEntry> reported = new ArrayList<>();
+  private final Journal away =
+      new Journal() {
+        @Override
+        public void append(List<JournalEntry> entries) {
+          throw new RunbookException(RunbookError.JOURNAL_UNREACHABLE, "away");
+        }
+
+        @Override
+        public CompletableFuture<Void> report(JournalEntry entry) {
+          reported.add(entry);
+          return new CompletableFuture<>();
+        }
+      };
+
+  private static SwitchRecord order(boolean paused) {
+    return new SwitchRecord(
+        SwitchScope.TARGET,
+        "prod-a",
+        paused,
+        new Person("hanako", List.of()),
+        "smoke",
+        "click",
+        Instant.EPOCH);
+  }
+
+  @Test
+  void whileTheJournalIsAwayPeopleCanPauseAndCannotResume() {
+    SigningKeys keys = SigningKeys.make("starter");
+    Signer signer = StarterJournal.recording(keys.signer(), keys.verifier(), away);
+    assertThat(keys.verifier().verify(signer.sign(order(true))).paused()).isTrue();
+    assertThatThrownBy(() -> signer.sign(order(false))).hasMessage("away");
+    assertThat(reported)
+        .extracting(entry -> entry.person() + " " + entry.target() + " " + entry.text())
+        .containsExactly("hanako prod-a pause target (smoke)");
+  }
+}
