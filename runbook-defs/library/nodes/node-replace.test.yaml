@@ -1,7 +1,7 @@
 test: node-replace
 given:
   target: { name: prod-a, kind: cluster, environment: production }
-  params: { node: n1, patience: 1m, steady: 1m }
+  params: { node: n1, patience: 15s, steady: 10s }
   answers:
     fleet:
       items:
@@ -12,6 +12,12 @@ given:
         - { name: n5, uid: u5, ready: true }
     recovers: { name: n1, uid: u1, ready: false }
     node-not-ready: { holds: true }
+    nodes-mostly-ready: { holds: true }
+    object: { uid: u1, instanceId: i-1, conditions: { Ready: Unknown } }
+    plan: { evictsCount: 2 }
+    evict: {}
+    gone: [{ items: [{ uid: u1 }] }, {}]
+    placed: [{ items: [{ created: now }] }, { items: [{ created: now-1d }] }]
     drain: { evictedCount: 2 }
     before:
       items:
@@ -36,10 +42,10 @@ cases:
     people: []
     expect:
       outcome: done
-      message: nothing was changed
+      message: Ready=Unknown. It would evict 2 pods
       ran: []
       asked: []
-      reads: [fleet, recovers]
+      reads: [fleet, recovers, survey/object, survey/plan]
 
   - name: a dry run looks at every change, shows the gate unasked and changes nothing
     mode: dry-run
@@ -49,7 +55,7 @@ cases:
       message: nothing was changed
       ran: []
       asked: []
-      reads: [fleet, recovers, before, settled]
+      reads: [fleet, recovers, survey/object, survey/plan, record, before, settled]
       states: { cordon: done, drain: done, assert-3: not-run, terminate: done, settled: done }
 
   - name: a node that stays ill is replaced once a person agrees
@@ -58,7 +64,7 @@ cases:
       ran: [cordon, drain, terminate]
       undone: []
       asked: [replace]
-      reads: [fleet, recovers, before, settled]
+      reads: [fleet, recovers, survey/object, survey/plan, record, before, settled]
       within: 10m
 
   - name: what autoscaling takes away meanwhile does not keep the run from its end
@@ -196,3 +202,32 @@ cases:
     answers:
       node-not-ready: [ { holds: true }, { holds: true }, { holds: true }, { holds: false } ]
     expect: { outcome: no-action, ran: [cordon], undone: [cordon] }
+
+  - name: many nodes that fall ill while people think hold the run
+    answers: { nodes-mostly-ready: { holds: false } }
+    more-people: [{ at: replace, by: taro, choose: abort, reason: the zone is down }]
+    expect: { outcome: aborted, ran: [] }
+
+  - name: under Auto Mode the node's own NodeClaim is deleted
+    answers:
+      object: { uid: u1, instanceId: i-1, labels: { eks.amazonaws.com/compute-type: auto } }
+      claim: { items: [{ metadata: { name: a, uid: c1 } }, { metadata: { name: b, uid: c2 }, status: { nodeName: n1 } }] }
+    people: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
+    expect: { outcome: done, ran: [other/release], inputs: { other/release: { name: b, uid: c2 } } }
+
+  - name: a Fargate node is only drained
+    answers: { object: { uid: u1, labels: { eks.amazonaws.com/compute-type: fargate } } }
+    people: [{ at: other/empty, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [other/empty/close, other/empty/evict] }
+
+  - name: a person replaces the machine of a hybrid node
+    answers: { object: { uid: u1 } }
+    people: [{ at: other/empty, by: hanako, approve: true }, { at: other/machine, by: taro, answer: {} }]
+    expect: { outcome: done, asked: [other/empty, other/machine] }
+
+  - name: a hybrid node that cannot be drained is uncordoned
+    answers: { object: { uid: u1 }, evict: { error: denied } }
+    people:
+      - { at: other/empty, by: hanako, approve: true }
+      - { at: other/empty/evict, by: taro, choose: abort, reason: not allowed }
+    expect: { outcome: aborted, undone: [other/empty/close] }

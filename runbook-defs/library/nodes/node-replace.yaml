@@ -5,6 +5,9 @@ owner: "@platform-sre"
 summary: >-
   Waits whether the node recovers by itself. If it does not, and a person agrees, cordons and drains
   it, has its Auto Scaling group replace the instance, and waits until a new node is Ready.
+  Under Karpenter or Auto Mode it deletes the NodeClaim instead. A Fargate node is only drained, and the
+  machine of a hybrid node is left to a person.
+symptoms: [node is NotReady, node is unreachable, kubelet stopped posting status]
 target: cluster
 lock: node/${params.node}
 premise:                                  # else there is nothing to do, also once people have agreed
@@ -44,11 +47,31 @@ preflight:
 decide:
   - when: state.recovers == "done"
     finish: { outcome: no-action, message: "${params.node} is Ready again." }
+  - { id: survey, title: Look at the node, run: node-survey, with: { node: "${params.node}" } }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.node} (${steps.survey.provisioner}) has not been Ready since ${steps.recovers.readySince}:
+        ${steps.survey.conditions}. It would evict ${steps.survey.pods} pods and replace the node; nothing was changed.
+        Pods that may block the drain or lose data: ${steps.survey.obstacles}.
+        Look at the kubelet's log, which goes with the machine.
+
+protect:
+  - id: record
+    title: Keep a record of the node
+    action: kubernetes.get
+    with: { kind: Node, name: "${params.node}" }
+    evidence: The node before its replacement
+    on-failure: continue                  # an installation may have no store for evidence
 
 act:
   - id: replace
     title: Replace ${params.node}
+    when: steps.survey.provisioner.endsWith("-group")   # a managed node group, or your own
     gate: Drain ${params.node} and have its instance replaced?
+    guards: [nodes-mostly-ready]
     steps:
       - id: cordon                        # inverse: kubernetes.uncordon, from the catalogue
         title: No new pods on ${params.node}
@@ -78,15 +101,21 @@ act:
         action: aws.asg.replace-instance
         with: { node: "${params.node}" }
         undo: { none: The instance is gone; its group starts another one. }
+  - id: other
+    title: Replace a Karpenter, Auto Mode, Fargate or hybrid node
+    when: '!steps.survey.provisioner.endsWith("-group")'
+    run: node-remove-ungrouped            # asks before it changes anything, and waits until the node is gone
+    with: { node: "${params.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}" }
 
 verify:
   - id: settled
     title: A new node is Ready in place of ${params.node}
+    when: steps.survey.provisioner.endsWith("-group")
     action: kubernetes.list
     with: { kind: Node }
     # Not "all are Ready", nor as many as before: old Node objects linger after their instance, and
     # autoscaling and other troubles take nodes away meanwhile.
-    until: result.items.exists(n, n.ready && !steps.before.items.exists(old, old.uid == n.uid))
+    until: result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid))
     every: 5s
     stable: ${params.steady}
     within: 20m

@@ -56,7 +56,10 @@ final class ArrangedTrouble {
     control();
   }
 
-  /** The conditions of {@code mended} that do not hold. */
+  /** Removes what would disturb the next trouble. */
+void tidyUp() { trouble.afterwards().forEach(step -> arrange(step, values)); }
+
+/** The conditions of {@code mended} that do not hold. */
   List<String> unmended() {
     return trouble.mended().stream().filter(condition -> !values.holds(condition)).toList();
   }

@@ -1,0 +1,69 @@
+test: node-retire
+given:
+  target: { name: prod-a }
+  params: { node: i-1, steady: 5s }
+  answers:
+    node-still-there: { holds: true }
+    nodes-mostly-ready: { holds: true }
+    found: { items: [{ name: n1, instanceId: i-1 }] }
+    object: { uid: u1, instanceId: i-1, conditions: { DiskPressure: "True" } }
+    plan: { evictsCount: 4 }
+    group:
+      autoScalingGroups:
+        - { autoScalingGroupName: others, maxSize: 9 }
+        - { autoScalingGroupName: workers, desiredCapacity: 5, maxSize: 6, instances: [{ instanceId: i-1 }] }
+    evict: {}
+    joined: { items: [{ ready: true, created: now }] }
+    settled: { items: [{ ready: true, created: now }] }
+    gone: {}
+    placed: {}
+  people: [{ at: retire, by: hanako, approve: true }]
+cases:
+  - name: diagnose says what the node reports and changes nothing
+    mode: diagnose
+    people: []
+    expect: { outcome: done, message: n1 (auto-scaling-group) reports DiskPressure=True, ran: [], asked: [] }
+  - name: the new node comes first, and the group ends at its old size
+    expect:
+      outcome: done
+      ran: [ahead.0/grow, drain/close, drain/evict, terminate]
+      inputs:
+        ahead.0/grow: { params: { autoScalingGroupName: workers, desiredCapacity: 6 } }
+        terminate: { node: n1, decrement: true }
+  - name: the size of a managed group is left to EKS
+    answers: { object: { instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: a } } }
+    expect: { outcome: done, ran: [drain/close, drain/evict, terminate], inputs: { terminate: { decrement: false } } }
+  - name: a blocked drain that is aborted uncordons the node
+    params: { surge: false }
+    answers: { evict: { blocked: [{ pod: db-0 }] } }
+    more-people: [{ at: drain/assert-1, by: taro, choose: abort, reason: the budget is right }]
+    expect: { outcome: aborted, ran: [drain/close, drain/evict], undone: [drain/close] }
+  - name: nothing is retired while many nodes are ill
+    answers: { nodes-mostly-ready: { holds: false } }
+    more-people: [{ at: retire, by: taro, choose: abort, reason: the zone is down }]
+    expect: { outcome: aborted, ran: [] }
+  - name: a node that goes while people think needs nothing
+    answers: { node-still-there: [{ holds: true }, { holds: false }] }
+    expect: { outcome: no-action, ran: [] }
+  - name: an instance outside the cluster is left alone
+    params: { node: i-2 }
+    people: []
+    expect: { outcome: no-action, ran: [] }
+  - name: Karpenter retires its own node
+    answers:
+      object: { instanceId: i-1, labels: { karpenter.sh/nodepool: general } }
+      claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n1 } }] }
+    people: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
+    expect: { outcome: done, ran: [other/release] }
+  - name: a hybrid node is uncordoned if nobody replaces its machine
+    answers: { object: {} }
+    people:
+      - { at: other/empty, by: hanako, approve: true }
+      - { at: other/machine, by: taro, choose: abort, reason: there is no spare }
+    expect: { outcome: aborted, undone: [other/empty/close] }
+  - name: an alert of node-exporter proposes it
+    alert: { name: NodeFilesystemAlmostOutOfSpace, labels: { cluster: prod-a, instance: n1 } }
+    expect: { starts: { start: propose, params: { node: n1 } } }
+  - name: a scheduled retirement proposes it
+    alert: { source: health, name: AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED, account: "123456789012", labels: { entity: i-1 } }
+    expect: { starts: { start: propose, params: { node: i-1 } } }

@@ -1,0 +1,124 @@
+runbook: node-retire
+title: Retire a node that still works
+category: node
+owner: "@platform-sre"
+summary: >-
+  For a node that flaps, fills its disk or is due for retirement by AWS. Once a person agrees, drains it and
+  terminates its instance. A self-managed group with room gets the new node first.
+symptoms: [node flaps, kubelet is slow, node disk is full, instance retirement is scheduled]
+target: cluster
+premise:
+  - node-still-there: { node: "${params.node}" }
+parameters:
+  node: { type: name, description: Name or instance id of the node }
+  surge: { type: bool, default: true, description: "Start the new node before the drain, where that is possible" }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready }
+triggers:
+  - source: alertmanager
+    when: alert.labels.alertname in ["KubeNodeReadinessFlapping", "KubeletPlegDurationHigh"]
+    target: ${alert.labels.cluster}
+    with: { node: "${alert.labels.node}" }
+    start: propose
+  - source: alertmanager                  # kube-prometheus puts the node's name into `instance`
+    when: >-
+      alert.labels.alertname in ["NodeFilesystemAlmostOutOfSpace", "NodeSystemdServiceCrashlooping"]
+      && !alert.labels.?node.orValue(alert.labels.instance).contains(":")
+    target: ${alert.labels.cluster}
+    with: { node: "${alert.labels.?node.orValue(alert.labels.instance)}" }
+    start: propose
+  - source: health
+    when: alert.name in ["AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED", "AWS_EC2_PERSISTENT_INSTANCE_RETIREMENT_SCHEDULED"]
+    target: ${alert.account}
+    with: { node: "${alert.labels.entity}" }
+    start: propose
+
+preflight:
+  - id: found
+    title: Find ${params.node}
+    action: kubernetes.list
+    with: { kind: Node, limit: 5000 }
+    keep: { name: "result.items.filter(n, params.node in [n.name, n.instanceId]).map(n, n.name)[?0].orValue('')" }
+  - id: stranger
+    when: steps.found.name == ""
+    finish: { outcome: no-action, message: "${params.node} is no node of ${target.name}." }
+  - { id: survey, title: Look at the node, run: node-survey, with: { node: "${steps.found.name}" } }
+  - id: group
+    title: Has its Auto Scaling group room for one more?
+    when: params.surge && steps.survey.provisioner == "auto-scaling-group"   # EKS owns the size of a managed one
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups, limit: 1000 }
+    keep:
+      roomy: >-
+        result.autoScalingGroups
+        .filter(g, g.desiredCapacity < g.maxSize && g.instances.exists(i, i.instanceId == steps.survey.instance))
+        .map(g, {"name": g.autoScalingGroupName, "size": g.desiredCapacity})
+
+decide:
+  - set: { node: steps.found.name, roomy: "steps.group.roomy.orValue([])" }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.node} (${steps.survey.provisioner}) reports ${steps.survey.conditions}. It would start
+        ${size(vars.roomy)} new node first, evict ${steps.survey.pods} pods and remove the node.
+        Pods that may block the drain or lose data: ${steps.survey.obstacles}. Look at the node's events.
+
+protect:
+  - id: events
+    title: Keep the events of the node
+    action: kubernetes.events
+    with: { kind: Node, name: "${vars.node}" }
+    evidence: Events of the node
+    on-failure: continue                  # an installation may have no store for evidence
+
+act:
+  - id: retire
+    title: Retire a node of an Auto Scaling group
+    when: steps.survey.provisioner.endsWith("-group")
+    lock: [nodes, "node/${vars.node}"]    # one node at a time
+    gate: Drain ${vars.node} (${steps.survey.pods} pods) and terminate its instance?
+    guards: [nodes-mostly-ready]
+    steps:
+      - set: { began: now }
+      - id: ahead
+        title: Start the new node first
+        foreach: { in: vars.roomy, as: own, max: 1 }
+        steps:
+          - id: grow
+            title: One more instance in the group
+            action: aws.call
+            with:
+              service: autoscaling
+              operation: SetDesiredCapacity
+              params: { autoScalingGroupName: "${own.name}", desiredCapacity: "${own.size + 1}" }
+            undo: { none: "The extra node stays, since a smaller size would terminate some node without a drain." }
+          - id: joined
+            title: The new node is Ready
+            action: kubernetes.list
+            with: { kind: Node, limit: 5000 }
+            keep: { there: "result.items.exists(n, n.ready && n.created > vars.began - duration('1s'))" }
+            until: result.there
+            every: 5s
+            within: 15m
+      - { id: drain, title: Move the pods away, run: node-evacuate, with: { node: "${vars.node}" } }
+      - id: terminate
+        title: Terminate the instance
+        action: aws.asg.replace-instance
+        with: { node: "${vars.node}", decrement: "${size(vars.roomy) > 0}" }
+        undo: { none: The instance is gone. }
+      - id: settled
+        title: A new node stays Ready
+        action: kubernetes.list
+        with: { kind: Node, limit: 5000 }
+        keep: { there: "result.items.exists(n, n.ready && n.created > vars.began - duration('1s'))" }
+        until: result.there
+        every: 5s
+        stable: ${params.steady}
+        within: 45m
+  - id: other
+    title: Retire a Karpenter, Auto Mode, Fargate or hybrid node
+    when: '!steps.survey.provisioner.endsWith("-group")'
+    lock: [nodes, "node/${vars.node}"]
+    run: node-remove-ungrouped
+    with: { node: "${vars.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}" }

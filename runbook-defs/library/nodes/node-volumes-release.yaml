@@ -1,0 +1,70 @@
+runbook: node-volumes-release
+title: Free the pods and volumes of a node that is switched off
+category: node
+owner: "@platform-sre"
+summary: >-
+  Pods of a StatefulSet stay Terminating on a dead node, and keep their volumes. Once EC2 confirms that the
+  instance is off and people agree, marks the node out of service, so that they start elsewhere.
+  The taint stays: remove it before the machine is used again.
+symptoms: [pod stuck Terminating on a dead node, Multi-Attach error, instance is stopped]
+target: cluster
+lock: node/${params.node}
+premise:
+  - node-not-ready: { node: "${params.node}" }
+parameters:
+  node: { type: name, description: The dead node }
+
+preflight:
+  - id: node
+    title: Which instance is behind ${params.node}?
+    action: kubernetes.get
+    with: { kind: Node, name: "${params.node}" }
+  - assert: steps.node.instanceId != ""
+    message: ${params.node} is no EC2 instance, so only a person can prove that it is off.
+  - id: power
+    title: Is the instance off?
+    action: aws.call
+    with: { service: ec2, operation: DescribeInstances, params: { instanceIds: ["${steps.node.instanceId}"] } }
+    keep: { is: "flatten(result.reservations.map(r, r.instances.map(i, i.state.name)))[?0].orValue('unknown')" }
+  - assert: steps.power.is in ["stopped", "terminated"]
+    message: >-
+      ${steps.node.instanceId} is ${steps.power.is}. If its pods started elsewhere now, a volume could get
+      two writers. Stop the instance first, or use node-replace.
+
+decide:
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.node.instanceId} of ${params.node} is ${steps.power.is}. It would mark the node out of service,
+        which deletes its pods and detaches their volumes. Look at who stopped it, and whether
+        another node in ${steps.node.zone} has room.
+
+protect:
+  - id: record
+    title: Keep a record of the pods on the node
+    action: kubernetes.list
+    with: { kind: Pod, fields: "spec.nodeName=${params.node}" }
+    keep: { count: size(result.items) }
+    evidence: Pods of the dead node
+    on-failure: continue                  # an installation may have no store for evidence
+
+act:
+  - id: taint
+    title: Mark ${params.node} out of service
+    gate: ${steps.node.instanceId} is ${steps.power.is}. Delete the pods of ${params.node} and detach their volumes?
+    guards:
+      - instance-is-off: { instance: "${steps.node.instanceId}" }
+    action: kubernetes.taint-node
+    with: { node: "${params.node}", key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
+
+verify:
+  - id: detached
+    title: No volume is attached to ${params.node}
+    action: kubernetes.list
+    with: { kind: VolumeAttachment, limit: 5000 }
+    keep: { left: "size(result.items.filter(a, a.nodeName == params.node))" }
+    until: result.left == 0
+    every: 10s
+    within: 10m
