@@ -44,7 +44,7 @@ steps:
     when: params.provisioner == "hybrid"
     ask:
       text: Tasuki cannot replace the machine of ${params.node}. It is drained and stays cordoned.
-      who: ["${target.owner}"]
+      who: ["@owner"]
       checklist: [The machine is switched off or replaced., Its old Node object is deleted.]
   - id: gone
     title: The old node is gone

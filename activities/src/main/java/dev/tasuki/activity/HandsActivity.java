@@ -221,8 +221,8 @@ public final class HandsActivity implements DynamicActivity {
             RunbookError.RUN_UNPROVEN, "nothing was done for a call that no run made");
       }
       Caller caller = new Caller(workflow, run);
-      if (hand.contract().place() == TargetKind.ACCOUNT) {
-        credentials.checkAccount(call, changes, caller);
+      if (hand.contract().place() != TargetKind.NONE) {
+        credentials.checkTarget(call, hand.contract().place(), changes, caller);
       }
       if (changes) {
         return credentials.checkChange(call, facts, caller);

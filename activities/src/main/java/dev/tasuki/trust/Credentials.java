@@ -2,6 +2,7 @@ package dev.tasuki.trust;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.TargetKind;
 
 /** What a call has to show before a hand does anything for it. Thread-safe. */
 public interface Credentials {
@@ -23,9 +24,9 @@ public interface Credentials {
   Proven checkChange(ActionCall call, ContractFacts facts, Caller caller);
 
   /**
-   * For what calls AWS, besides: whether the run may go to the account of the call's target.
+   * Besides: whether the run may go to the cluster or the account of the call's target.
    *
-   * @throws dev.tasuki.problem.RunbookException as {@link ReachableAccounts#check}
+   * @throws dev.tasuki.problem.RunbookException as {@link ReachableTargets#check}
    */
-  default void checkAccount(ActionCall call, boolean changes, Caller caller) {}
+  default void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {}
 }

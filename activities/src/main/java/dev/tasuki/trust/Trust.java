@@ -5,6 +5,7 @@ import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateRequest;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -25,12 +26,12 @@ public final class Trust implements Credentials {
   private final Verifier verifier;
   private final SignedStarts lineage;
   private final ApprovalCheck approvals;
-  private final AccountRule accounts;
+  private final TargetRule reachable;
 
-  /** As {@link ReachableAccounts#check}. */
+  /** As {@link ReachableTargets#check}. */
   @FunctionalInterface
-  public interface AccountRule {
-    void check(StartRecord signed, String runbook, String account, boolean changes);
+  public interface TargetRule {
+    void check(StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes);
   }
 
   /**
@@ -45,11 +46,11 @@ public final class Trust implements Credentials {
       RunHistories histories,
       Function<GateRequest, GatePolicy> policy,
       Function<String, Optional<Target>> places,
-      AccountRule accounts,
+      TargetRule reachable,
       String taskQueue,
       InstantSource clock) {
     this.verifier = verifier;
-    this.accounts = accounts;
+    this.reachable = reachable;
     this.lineage = new SignedStarts(verifier, histories, taskQueue);
     this.approvals = new ApprovalCheck(verifier, policy, places, clock);
   }
@@ -83,11 +84,12 @@ public final class Trust implements Credentials {
   }
 
   @Override
-  public void checkAccount(ActionCall call, boolean changes, Caller caller) {
-    accounts.check(
+  public void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {
+    reachable.check(
         lineage.signed(caller),
         lineage.root(caller).orElse(call.run()).runbook(),
-        call.target().account(),
+        kind,
+        call.target(),
         changes);
   }
 

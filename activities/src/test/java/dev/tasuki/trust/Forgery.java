@@ -313,7 +313,7 @@ final class Forgery implements RunHistories {
             List.of(TARGET, STAGING).stream()
                 .filter(place -> place.name().equals(name))
                 .findFirst(),
-        (_, _, _, _) -> {},
+        (_, _, _, _, _) -> {},
         QUEUE,
         () -> now);
   }

@@ -41,7 +41,7 @@ import dev.tasuki.slack.SlackFailures;
 import dev.tasuki.slack.TellNotice;
 import dev.tasuki.slack.TellOfBreaker;
 import dev.tasuki.trust.Credentials;
-import dev.tasuki.trust.ReachableAccounts;
+import dev.tasuki.trust.ReachableTargets;
 import dev.tasuki.trust.Trust;
 import dev.tasuki.workflow.TaskQueues;
 import io.micronaut.context.annotation.Bean;
@@ -113,7 +113,7 @@ final class HandsFactory {
         new TemporalHistories(client),
         policies::of,
         places::find,
-        new ReachableAccounts(configuration)::check,
+        new ReachableTargets(configuration)::check,
         TaskQueues.DEFAULT,
         InstantSource.system());
   }

@@ -57,9 +57,11 @@ final class ArrangedTrouble {
   }
 
   /** Removes what would disturb the next trouble. */
-void tidyUp() { trouble.afterwards().forEach(step -> arrange(step, values)); }
+  void tidyUp() {
+    trouble.afterwards().forEach(step -> arrange(step, values));
+  }
 
-/** The conditions of {@code mended} that do not hold. */
+  /** The conditions of {@code mended} that do not hold. */
   List<String> unmended() {
     return trouble.mended().stream().filter(condition -> !values.holds(condition)).toList();
   }

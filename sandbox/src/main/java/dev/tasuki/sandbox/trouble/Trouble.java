@@ -28,7 +28,8 @@ public record Trouble(
     @JsonProperty("kill-at") Optional<String> killAt,
     Optional<String> outcome,
     List<String> repeats,
-    List<String> mended, List<Arrangement> afterwards) {
+    List<String> mended,
+    List<Arrangement> afterwards) {
 
   public record CustomKind(
       String apiVersion, String kind, Optional<String> scope, boolean status) {}

@@ -91,7 +91,7 @@ final class TroublePlay {
         }
       }
       checkEnd(run);
-arranged.tidyUp();
+      arranged.tidyUp();
       return new PlayedTrouble(run, changes(), List.copyOf(checks));
     } finally {
       barriers.forEach(Barrier::release);

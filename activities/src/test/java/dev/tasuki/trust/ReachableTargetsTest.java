@@ -3,6 +3,7 @@ package dev.tasuki.trust;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -24,17 +25,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReachableAccountsTest {
+class ReachableTargetsTest {
   private static final String CONFIGURATION =
       """
       accounts:
         test: { id: "111111111111", regions: [eu-west-1], environment: staging }
         shop: { id: "222222222222", regions: [eu-west-1], environment: production }
         bank: { id: "333333333333", regions: [eu-west-1], environment: production }
+      clusters:
+        live: { account: test, region: eu-west-1, environment: production, kubeconfig: none }
+        trial: { account: test, region: eu-west-1, environment: staging, kubeconfig: none }
       people:
         members: { taro: {}, jiro: {}, hanako: {} }
       alerts:
-        main: { source: alertmanager, tokens: ["env:TOKEN"], targets: [test, shop] }
+        main: { source: alertmanager, tokens: ["env:TOKEN"], targets: [test, shop, trial] }
       policy:
         may:
           - { verbs: [execute], who: [hanako, "alert:main"] }
@@ -45,6 +49,13 @@ class ReachableAccountsTest {
   @ParameterizedTest
   @CsvSource({
     "jiro,test,true,",
+    "jiro,trial,true,",
+    "jiro,live,false,NOT_ALLOWED",
+    "taro,live,false,",
+    "taro,live,true,NOT_ALLOWED",
+    "hanako,live,true,",
+    "alert:main,trial,true,",
+    "alert:main,live,false,TARGET_NOT_ALLOWED",
     "jiro,shop,false,NOT_ALLOWED",
     "taro,shop,false,",
     "taro,shop,true,NOT_ALLOWED",
@@ -55,7 +66,7 @@ class ReachableAccountsTest {
   })
   void aRunGoesOnlyWhereItsRequesterCouldHaveStartedIt(
       String who,
-      String account,
+      String name,
       boolean changes,
       @Nullable RunbookError expected,
       @TempDir Path folder)
@@ -77,9 +88,13 @@ class ReachableAccountsTest {
             "",
             Optional.empty(),
             Instant.EPOCH);
+    TargetKind kind =
+        configuration.clusters().containsKey(name) ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
+    Target claimed = new Target(name, "", name, "", "staging", "");
     Throwable thrown =
         catchThrowable(
-            () -> new ReachableAccounts(configuration).check(signed, "audit", account, changes));
+            () ->
+                new ReachableTargets(configuration).check(signed, "audit", kind, claimed, changes));
     assertThat(thrown == null ? null : ((RunbookException) thrown).error()).isEqualTo(expected);
   }
 }
