@@ -83,8 +83,12 @@ cases:
           - { name: n1, uid: u1, ready: false }
           - { name: n5, uid: u5, ready: true }
           - { name: n6, uid: u6, ready: true }
-      settled:
-        items: [ { name: n5, uid: u5, ready: true }, { name: n6, uid: u6, ready: true } ]
+      settled:                            # long enough for `steady`; the error only ends the wait
+        - items: [ { name: n6, uid: u6, ready: true } ]
+        - items: [ { name: n6, uid: u6, ready: true } ]
+        - items: [ { name: n6, uid: u6, ready: true } ]
+        - items: [ { name: n6, uid: u6, ready: true } ]
+        - { error: denied }
     people:
       - { at: replace, by: hanako, approve: true }
       - { at: settled, by: hanako, choose: abort, reason: the group starts none }

@@ -55,11 +55,12 @@ cases:
       claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n1 } }] }
     people: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
     expect: { outcome: done, ran: [other/release] }
-  - name: a hybrid node is uncordoned if nobody replaces its machine
-    answers: { object: {} }
+  - name: a hybrid node is uncordoned if the run is aborted
+    answers: { object: {}, gone: { error: denied } }
     people:
       - { at: other/empty, by: hanako, approve: true }
-      - { at: other/machine, by: taro, choose: abort, reason: there is no spare }
+      - { at: other/machine, by: taro, answer: {} }
+      - { at: other/gone, by: taro, choose: abort, reason: cannot be verified }
     expect: { outcome: aborted, undone: [other/empty/close] }
   - name: an alert of node-exporter proposes it
     alert: { name: NodeFilesystemAlmostOutOfSpace, labels: { cluster: prod-a, instance: n1 } }

@@ -32,7 +32,7 @@ class MatchRunbooksHandTest {
         "alert.labels.alertname == 'DiskFull'");
     write(folder, "triage", "Look at anything", "初動対応", "alert.labels.alertname != 'Watchdog'");
     yaml =
-        "runbooks: ['%s']\npeople: { members: { aiko: {} }, groups: { '@sre': [aiko] } }\n"
+        "shipped: [node-replace]\nrunbooks: ['%s']\npeople: { members: { aiko: {} }, groups: { '@sre': [aiko] } }\n"
             .formatted(folder);
   }
 

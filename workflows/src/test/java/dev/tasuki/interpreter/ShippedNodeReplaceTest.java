@@ -28,15 +28,17 @@ final class ShippedNodeReplaceTest {
   }
 
   private static SortedMap<String, Object> node(String name, boolean ready) {
-    return tree("{\"name\":\"%s\",\"uid\":\"uid-%s\",\"ready\":%s}".formatted(name, name, ready));
+    SortedMap<String, Object> node = tree("{\"labels\":{},\"conditions\":{},\"instanceId\":\"i-1\"}");
+node.putAll(Map.of("name", name, "uid", "uid-" + name, "ready", ready, "readySince", "2026-01-05T08:00:00Z"));
+return node;
   }
 
-  /** A list of nodes, in which those that are not ready come first. */
+  /** A list of nodes, in which those that are not ready come first; also as the guard keeps it. */
   private static SortedMap<String, Object> nodes(List<String> notReady, String... ready) {
     List<Object> items = new ArrayList<>();
     notReady.forEach(name -> items.add(node(name, false)));
     List.of(ready).forEach(name -> items.add(node(name, true)));
-    return new TreeMap<>(Map.of("items", items));
+    return new TreeMap<>(Map.of("items", items, "all", items.size(), "ill", notReady.size()));
   }
 
   private static SortedMap<String, Object> fleet(boolean firstReady) {
@@ -54,12 +56,19 @@ final class ShippedNodeReplaceTest {
   }
 
   private static World world(Mode mode) {
-    return new World(SHIPPED, mode, parameters()).says("kubernetes.list", fleet(false));
+    return world(mode, fleet(false));
+}
+
+/** The nodes are listed at the start, three times by the guard, and before the termination. */
+private static World world(Mode mode, SortedMap<String, Object> fleet) {
+World world = new World(SHIPPED, mode, parameters()).says("kubernetes.drain-plan", tree("{\"evictsCount\":2,\"obstacles\":[]}"));
+for (int i = 0; i < 5; i++) { world.says("kubernetes.list", fleet); }
+return world;
   }
 
   private static World ill(Mode mode) {
     World world = world(mode);
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 12; i++) {
       world.says("kubernetes.get", node("n1", false));
     }
     return world;
@@ -81,8 +90,7 @@ final class ShippedNodeReplaceTest {
   void aNodeThatStaysIllIsReplacedOnceAPersonAgrees() {
     World world =
         ill(Mode.EXECUTE)
-            .says("kubernetes.drain-node", drained(false))
-            .says("kubernetes.list", fleet(false));
+            .says("kubernetes.drain-node", drained(false));
     for (int i = 0; i < 5; i++) {
       world.says("kubernetes.list", whole());
     }
@@ -100,10 +108,8 @@ final class ShippedNodeReplaceTest {
     SortedMap<String, Object> after =
         nodes(List.of(), "n2", "n3", "n4", "n5", "n7", "n8", "n9", "n10", "n6");
     World world =
-        new World(SHIPPED, Mode.EXECUTE, parameters())
-            .says("kubernetes.list", lingering)
-            .says("kubernetes.list", lingering);
-    for (int i = 0; i < 10; i++) {
+        world(Mode.EXECUTE, lingering);
+    for (int i = 0; i < 12; i++) {
       world.says("kubernetes.get", node("n1", false)).says("kubernetes.list", after);
     }
     world
@@ -133,7 +139,7 @@ final class ShippedNodeReplaceTest {
   void podsThatABudgetKeepsHoldTheRunAndRetryDrainsAgain() {
     World world =
         ill(Mode.EXECUTE)
-            .says("kubernetes.drain-node", drained(true))
+            .says("kubernetes.drain-node", drained(true)).says("kubernetes.list", fleet(false))
             .says("kubernetes.drain-node", drained(false))
             .go()
             .pass(Duration.ofSeconds(30))
