@@ -22,7 +22,7 @@ final class DemoCommand extends TerminalCommand {
       names = "--scenario",
       paramLabel = "NAME",
       description =
-          "Another trouble and the runbook that mends it: crashloop, node, db, leaked-key, bad-deploy, volume, cost. An unknown name lists all.")
+          "Another trouble and the runbook that mends it: crashloop, node, db, leaked-key, bad-deploy, volume, cost. list shows all.")
   Optional<String> scenario = Optional.empty();
 
   @Mixin ClusterOption cluster = new ClusterOption();

@@ -21,7 +21,7 @@ class LocalCommandsTest {
   void runbooksAreFoundByTheNameOfTheirAlert() {
     CommandRun run = CommandRun.of(Map.of(), "runbooks", "KubeNodeNotReady");
     assertThat(run.code).isZero();
-    assertThat(run.out).contains("node-replace").contains("disruptive");
+    assertThat(run.out).contains("node-replace").contains("dangerous");
     assertThat(CommandRun.of(Map.of(), "runbooks", "no-such-symptom").code).isEqualTo(1);
     assertThat(run.out).contains("its trigger names KubeNodeNotReady");
     CommandRun near = CommandRun.of(Map.of(), "runbooks", "replacing", "broken", "nodes");
@@ -193,7 +193,7 @@ class LocalCommandsTest {
     Path config = Files.writeString(folder.resolve("tasuki.yml"), "runbooks: [ . ]\n");
     assertThat(CommandRun.of(Map.of(), "runbooks", "--config", config.toString()).out)
         .containsPattern("who-am-i .* account +read +@sre")
-        .containsPattern("node-replace .* node +disruptive ");
+        .containsPattern("node-replace .* node +dangerous ");
   }
 
   @Test

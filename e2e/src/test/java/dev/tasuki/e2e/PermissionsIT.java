@@ -57,7 +57,11 @@ final class PermissionsIT {
             Library.load(List.of(), StandardCatalogue.get())
                 .find("node-replace")
                 .orElseThrow()
-                .calls());
+                .calls()
+                .stream()
+                // The trouble node-karpenter shows those of the other way.
+                .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
+                .toList());
   }
 
   @AfterAll

@@ -167,7 +167,8 @@ public final class RunMessage {
 
   private List<String> steps(RunView view) {
     List<String> lines = new ArrayList<>();
-    for (StepView step : view.steps().stream().filter(step -> !step.quiet()).toList()) {
+    for (StepView step :
+        StepView.folded(view.steps()).stream().filter(step -> !step.quiet()).toList()) {
       String detail = step.detail().isEmpty() ? "" : " — " + said(step.detail(), 120);
       lines.add(
           INDENT.repeat(Math.min(step.depth(), 6))

@@ -236,7 +236,7 @@ public final class RunText {
 
   private List<String> steps(RunView view, Instant now) {
     TextColumns table = new TextColumns();
-    for (StepView step : view.steps()) {
+    for (StepView step : StepView.folded(view.steps())) {
       String indent = INDENT.repeat(step.depth());
       String title = TerminalText.line(step.title());
       String last = step.path().substring(step.path().lastIndexOf('/') + 1);

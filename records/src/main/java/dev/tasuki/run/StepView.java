@@ -1,6 +1,8 @@
 package dev.tasuki.run;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -33,6 +35,20 @@ public record StepView(
   public boolean quiet() {
     boolean untitled = title.isEmpty() || title.equals(path);
     return untitled && action.isEmpty() && UNNAMED.matcher(path).find() && !state.bad();
+  }
+
+  /** These steps without the inside of each block that has not begun or was skipped. */
+  public static List<StepView> folded(List<StepView> steps) {
+    List<StepView> shown = new ArrayList<>();
+    int deepest = Integer.MAX_VALUE;
+    for (StepView step : steps) {
+      if (step.depth <= deepest) {
+        shown.add(step);
+        boolean idle = step.state == StepState.PENDING || step.state == StepState.SKIPPED;
+        deepest = idle && step.kind.equals("block") ? step.depth : Integer.MAX_VALUE;
+      }
+    }
+    return shown;
   }
 
   /** The same step with another line of detail. */

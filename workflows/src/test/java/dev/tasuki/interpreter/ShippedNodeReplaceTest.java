@@ -28,9 +28,19 @@ final class ShippedNodeReplaceTest {
   }
 
   private static SortedMap<String, Object> node(String name, boolean ready) {
-    SortedMap<String, Object> node = tree("{\"labels\":{},\"conditions\":{},\"instanceId\":\"i-1\"}");
-node.putAll(Map.of("name", name, "uid", "uid-" + name, "ready", ready, "readySince", "2026-01-05T08:00:00Z"));
-return node;
+    SortedMap<String, Object> node =
+        tree("{\"labels\":{},\"conditions\":{},\"instanceId\":\"i-1\"}");
+    node.putAll(
+        Map.of(
+            "name",
+            name,
+            "uid",
+            "uid-" + name,
+            "ready",
+            ready,
+            "readySince",
+            "2026-01-05T08:00:00Z"));
+    return node;
   }
 
   /** A list of nodes, in which those that are not ready come first; also as the guard keeps it. */
@@ -57,13 +67,17 @@ return node;
 
   private static World world(Mode mode) {
     return world(mode, fleet(false));
-}
+  }
 
-/** The nodes are listed at the start, three times by the guard, and before the termination. */
-private static World world(Mode mode, SortedMap<String, Object> fleet) {
-World world = new World(SHIPPED, mode, parameters()).says("kubernetes.drain-plan", tree("{\"evictsCount\":2,\"obstacles\":[]}"));
-for (int i = 0; i < 5; i++) { world.says("kubernetes.list", fleet); }
-return world;
+  /** The nodes are listed at the start, three times by the guard, and before the termination. */
+  private static World world(Mode mode, SortedMap<String, Object> fleet) {
+    World world =
+        new World(SHIPPED, mode, parameters())
+            .says("kubernetes.drain-plan", tree("{\"evictsCount\":2,\"obstacles\":[]}"));
+    for (int i = 0; i < 5; i++) {
+      world.says("kubernetes.list", fleet);
+    }
+    return world;
   }
 
   private static World ill(Mode mode) {
@@ -88,9 +102,7 @@ return world;
 
   @Test
   void aNodeThatStaysIllIsReplacedOnceAPersonAgrees() {
-    World world =
-        ill(Mode.EXECUTE)
-            .says("kubernetes.drain-node", drained(false));
+    World world = ill(Mode.EXECUTE).says("kubernetes.drain-node", drained(false));
     for (int i = 0; i < 5; i++) {
       world.says("kubernetes.list", whole());
     }
@@ -107,8 +119,7 @@ return world;
         nodes(List.of("old", "n1"), "n2", "n3", "n4", "n5", "n7", "n8", "n9", "n10");
     SortedMap<String, Object> after =
         nodes(List.of(), "n2", "n3", "n4", "n5", "n7", "n8", "n9", "n10", "n6");
-    World world =
-        world(Mode.EXECUTE, lingering);
+    World world = world(Mode.EXECUTE, lingering);
     for (int i = 0; i < 12; i++) {
       world.says("kubernetes.get", node("n1", false)).says("kubernetes.list", after);
     }
@@ -139,7 +150,8 @@ return world;
   void podsThatABudgetKeepsHoldTheRunAndRetryDrainsAgain() {
     World world =
         ill(Mode.EXECUTE)
-            .says("kubernetes.drain-node", drained(true)).says("kubernetes.list", fleet(false))
+            .says("kubernetes.drain-node", drained(true))
+            .says("kubernetes.list", fleet(false))
             .says("kubernetes.drain-node", drained(false))
             .go()
             .pass(Duration.ofSeconds(30))

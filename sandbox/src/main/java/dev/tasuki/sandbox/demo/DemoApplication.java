@@ -170,10 +170,13 @@ public final class DemoApplication {
       Optional<Keyboard> keyboard,
       boolean keep) {
     if (!TroubleFiles.names().contains(name)) {
-      screen.line(messages.text("scenario.unknown", name));
+      boolean asked = name.equals("list");
+      if (!asked) {
+        screen.line(messages.text("scenario.unknown", name));
+      }
       TroubleFiles.names()
           .forEach(known -> screen.line("  " + known + ": " + story(TroubleFiles.read(known))));
-      return 2;
+      return asked ? 0 : 2;
     }
     Trouble written = TroubleFiles.read(name);
     screen.line(messages.text("scenario.banner", story(written), written.runbook()));

@@ -49,7 +49,7 @@ final class LiveView {
   }
 
   private void changes(RunView view) {
-    for (StepView step : view.steps()) {
+    for (StepView step : StepView.folded(view.steps())) {
       String detail = TerminalText.line(step.detail());
       String state = step.state().word() + (detail.isEmpty() ? "" : ": " + detail);
       if (!state.equals(shownSteps.put(step.path(), state)) && !state.equals("pending")) {

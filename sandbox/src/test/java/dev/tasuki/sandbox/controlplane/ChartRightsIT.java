@@ -28,10 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ChartRightsIT {
   private static final ClusterRoles NEEDED =
       ClusterRoles.of(
-          Library.load(List.of(), StandardCatalogue.get())
-              .find("node-replace")
-              .orElseThrow()
-              .calls());
+          Library.load(List.of(), StandardCatalogue.get()).runbooks().values().stream()
+              .flatMap(runbook -> runbook.calls().stream())
+              .toList());
 
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   @TempDir private Path folder;
@@ -47,7 +46,7 @@ class ChartRightsIT {
   }
 
   @Test
-  void whoReadsAndWhoChangesMayDoWhatNodeReplaceNeedsAndNothingElse() {
+  void whoReadsAndWhoChangesMayDoWhatTheShippedRunbooksNeedAndNothingElse() {
     assertThat(rights(logins.reads())).isEqualTo(lines(NEEDED.read()));
     assertThat(rights(logins.changes())).isEqualTo(lines(NEEDED.change()));
   }
@@ -128,7 +127,9 @@ class ChartRightsIT {
   }
 
   private static Set<String> lines(List<Permission.Rbac> rules) {
+    // Everybody has these, so that they do not count as rights of an account.
     return rules.stream()
+        .filter(rule -> !rule.resource().matches("/.*|selfsubject.*"))
         .flatMap(
             rule -> rule.verbs().stream().map(verb -> line(verb, rule.group(), rule.resource())))
         .collect(Collectors.toCollection(TreeSet::new));

@@ -91,8 +91,7 @@ public final class RunMarkdown {
     if (glance.before() > 0) {
       text.append("- ").append(messages.text("steps.before", number(glance.before()))).append('\n');
     }
-    view.steps().stream()
-        .limit(STEPS)
+    StepView.folded(view.steps().stream().limit(STEPS).toList()).stream()
         .filter(step -> !step.quiet())
         .forEach(step -> step(view, step, text));
     int more = glance.after() + Math.max(0, view.steps().size() - STEPS);
