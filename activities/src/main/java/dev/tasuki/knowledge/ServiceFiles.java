@@ -1,17 +1,14 @@
 package dev.tasuki.knowledge;
 
 import dev.tasuki.configuration.NamedSystem;
-import dev.tasuki.library.Library;
+import dev.tasuki.library.ServiceFolder;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.SystemAnswer;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,13 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** A folder of Backstage's {@code catalog-info.yaml} files, as it is now. */
 final class ServiceFiles {
-  private static final int DEEPEST = 5;
 
   private final Map<EntityName, SystemAnswer> entities = new LinkedHashMap<>();
   private final NamedSystem system;
@@ -33,25 +27,17 @@ final class ServiceFiles {
   ServiceFiles(NamedSystem system) {
     this.system = system;
     Path folder = Path.of(system.required("folder"));
-    try (Stream<Path> files = Files.walk(folder, DEEPEST, FileVisitOption.FOLLOW_LINKS)) {
-      // Hidden folders hold Git's files, and the copies that Kubernetes makes of a ConfigMap.
-      files
-          .filter(file -> !("/" + folder.relativize(file)).contains("/."))
-          .filter(Library::isYaml)
-          .sorted()
-          .forEach(this::read);
+    try {
+      ServiceFolder.files(folder).forEach(this::read);
     } catch (IOException | UncheckedIOException e) {
       throw unreadable(folder, e.getClass().getSimpleName());
     }
   }
 
   private void read(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      for (Object document : new Load(LoadSettings.builder().build()).loadAllFromInputStream(in)) {
-        if (document != null) {
-          add(SystemAnswer.of(system.name(), document), file);
-        }
-      }
+    try {
+      ServiceFolder.documents(file)
+          .forEach(document -> add(SystemAnswer.of(system.name(), document), file));
     } catch (IOException | YamlEngineException | IllegalArgumentException e) {
       throw unreadable(file, String.valueOf(e.getMessage()));
     } catch (SystemFailure e) {

@@ -124,6 +124,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     event.put("event_action", "trigger");
     event.put("dedup_key", dedup(request.key()));
     event.put("payload", payload);
+    event.put("client", "Tasuki");
     return Json.write(event);
   }
 

@@ -60,6 +60,8 @@ public record PagerEventHand(Systems systems) implements PreparingHand<Input, Ou
         return Prepared.nothing(facts, effects, new Output(true, over.get()), true);
       }
       event.put("payload", payload(input, attempt.call()));
+      // By this the webhook of the incident starts no further run.
+      event.put("client", "Tasuki");
     }
     return Prepared.change(
         facts,

@@ -76,6 +76,7 @@ import picocli.CommandLine.Spec;
       AuditCommand.class,
       EvidenceCommand.class,
       LocksCommand.class,
+      AlertsCommand.class,
       BreakersCommand.class,
       RetryCommand.class,
       SkipCommand.class,

@@ -4,9 +4,7 @@ import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Reads {@code slack} and {@code alerts}: where people and alerts come in. */
 final class ChannelsReader {
@@ -16,10 +14,6 @@ final class ChannelsReader {
   private static final ValueForm<String> TEAM =
       ValueForm.matching(
           "[TE][A-Z0-9]{2,20}", "id of a workspace", "write the id, such as T0123ABCD");
-  private static final SortedMap<String, String> SOURCES =
-      new TreeMap<>(Map.of("alertmanager", "alertmanager"));
-  private static final SortedMap<String, String> STARTS =
-      new TreeMap<>(Map.of("diagnose", "diagnose", "execute", "execute"));
 
   private ChannelsReader() {}
 
@@ -34,21 +28,11 @@ final class ChannelsReader {
 
   static SortedMap<String, Integration> alerts(Binder root) {
     root.declare("alerts", Kind.INTEGRATION);
-    return root.named("alerts", "an integration", "the integration ", ChannelsReader::integration);
+    return root.named(
+        "alerts", "an integration", "the integration ", IntegrationsReader::integration);
   }
 
-  private static Integration integration(String name, Binder in) {
-    in.yaml().require("source");
-    List<String> targets = in.requiredValues("targets", Kind.TARGET);
-    return new Integration(
-        name,
-        in.yaml().word("source", SOURCES).orElse(""),
-        secrets(in, "tokens"),
-        targets,
-        in.yaml().word("start", STARTS).orElse("diagnose"));
-  }
-
-  private static List<SecretReference> secrets(Binder in, String key) {
+  static List<SecretReference> secrets(Binder in, String key) {
     in.refuseEmpty(
         key,
         "\"%s\" is empty".formatted(key),

@@ -402,7 +402,8 @@ public record TasukiConfiguration(
       String source,
       List<SecretReference> tokens,
       List<String> targets,
-      String start) {
+      String start,
+      AlertSettings settings) {
     public Integration {
       tokens = List.copyOf(tokens);
       targets = List.copyOf(targets);

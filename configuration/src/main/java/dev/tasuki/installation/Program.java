@@ -10,6 +10,8 @@ public enum Program {
   STARTER_DOCTOR("starter", "dev.tasuki.starter.doctor.StarterDoctorApplication"),
   /** Adds to Temporal's namespace what runs need. */
   NAMESPACE_SETUP("starter", "dev.tasuki.starter.doctor.NamespaceSetupApplication"),
+  /** Says what an alert would start. */
+  ALERT_TRIAL("starter", "dev.tasuki.starter.alert.AlertTrialApplication"),
   /** Runs the tests of runbooks. */
   TRIALS("sandbox", "dev.tasuki.sandbox.trial.TrialApplication");
 

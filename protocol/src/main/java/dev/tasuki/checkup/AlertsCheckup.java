@@ -1,12 +1,16 @@
 package dev.tasuki.checkup;
 
 import dev.tasuki.checkup.Diagnosis.Condition;
+import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.definition.Expression;
+import dev.tasuki.expression.Expressions;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,7 +40,21 @@ public final class AlertsCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    for (SecretReference token : integration.tokens()) {
+    AlertSettings settings = integration.settings();
+    for (var field : settings.mapping().entrySet()) {
+      try {
+        Expressions.compile(new Expression(field.getValue()), AlertSettings.MAPPING_VARIABLES);
+      } catch (RunbookException e) {
+        return List.of(
+            Diagnosis.degraded(
+                part(),
+                ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
+                messages.text("alerts.mapping.mend", part() + ".mapping." + field.getKey())));
+      }
+    }
+    List<SecretReference> needed = new ArrayList<>(integration.tokens());
+    settings.hmac().ifPresent(hmac -> needed.addAll(hmac.secrets()));
+    for (SecretReference token : needed) {
       try {
         String _ = secrets.find(token);
       } catch (RunbookException e) {
@@ -48,7 +66,7 @@ public final class AlertsCheckup implements Checkup {
       }
     }
     return List.of(
-        integration.tokens().isEmpty() || integration.targets().isEmpty()
+        (needed.isEmpty() && settings.topics().isEmpty()) || integration.targets().isEmpty()
             ? Diagnosis.degraded(
                 part(),
                 messages.text("alerts.nothing", integration.name()),
@@ -56,7 +74,7 @@ public final class AlertsCheckup implements Checkup {
             : Diagnosis.good(
                 part(),
                 messages.text(
-                    "alerts.good",
+                    integration.tokens().isEmpty() ? "alerts.signed" : "alerts.good",
                     integration.name(),
                     String.join(", ", integration.targets()),
                     integration.start())));

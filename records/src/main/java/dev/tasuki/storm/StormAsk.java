@@ -1,5 +1,6 @@
 package dev.tasuki.storm;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param things by which it is known that the same thing is ill again: the alert's fingerprint, and
  *     what the run is about, such as a node. Empty from a starter of the first release: then it is
  *     known by the name of the alert
+ * @param reserve runs an hour that it may start beyond the limit, since it is critical
  */
 public record StormAsk(
     String runbook,
@@ -23,7 +25,8 @@ public record StormAsk(
     List<String> causes,
     String command,
     StormLimits limits,
-    List<String> things) {
+    List<String> things,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reserve) {
   public StormAsk {
     causes = List.copyOf(causes);
     things = List.copyOf(things);
@@ -38,7 +41,7 @@ public record StormAsk(
       List<String> causes,
       String command,
       StormLimits limits) {
-    this(runbook, run, alert, changing, causes, command, limits, List.of());
+    this(runbook, run, alert, changing, causes, command, limits, List.of(), 0);
   }
 
   /** What a chain of runs counts it by. */

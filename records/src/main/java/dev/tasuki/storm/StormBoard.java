@@ -99,7 +99,9 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
       return new Ruled(board, true, Optional.empty());
     }
     Optional<Breaker> open = board.breaker(ask.runbook());
-    if (open.isPresent()) {
+    List<String> recent = board.lastHour(ask.runbook(), now);
+    boolean room = recent.size() < ask.limits().runsPerHour() + ask.reserve() && !board.full(now);
+    if (open.isPresent() && !(room && ask.reserve() > 0 && open.get().kind() == Kind.STORM)) {
       Breaker next = open.get().after(ask, now);
       return new Ruled(
           board.with(next), false, Optional.of(next).filter(_ -> open.get().dueAt(now)));
@@ -109,8 +111,7 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
     if (inARow >= ask.limits().loopAfter()) {
       return board.opened(ask, Kind.LOOP, inARow, ask.causes(), now);
     }
-    List<String> recent = board.lastHour(ask.runbook(), now);
-    if (recent.size() >= ask.limits().runsPerHour() || board.full(now)) {
+    if (!room) {
       return board.opened(ask, Kind.STORM, recent.size(), recent, now);
     }
     ask.links().forEach(link -> chain.put(link, inARow + 1));

@@ -154,7 +154,8 @@ final class StormBoardTest {
     List<String> things = List.of(alertAndNode.split(" ", -1));
     Ruled ruled =
         board.rule(
-            new StormAsk("a", run, "Ill", true, List.of(causes), "tasuki start a", LIMITS, things),
+            new StormAsk(
+                "a", run, "Ill", true, List.of(causes), "tasuki start a", LIMITS, things, 0),
             at);
     board = ruled.board();
     return ruled;

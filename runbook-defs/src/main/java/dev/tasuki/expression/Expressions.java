@@ -56,6 +56,13 @@ public final class Expressions {
     return evaluate(expression.text(), bindings);
   }
 
+  /** Only looks whether it compiles with these variables. */
+  public static void compile(Expression expression, List<String> variables) {
+    SortedMap<String, Object> unknown = new TreeMap<>();
+    variables.forEach(name -> unknown.put(name, ""));
+    var _ = program(expression.text(), new Bindings(unknown));
+  }
+
   /** The value where an optional is of no use: one that has a value is opened. */
   public static Object needed(Expression expression, Bindings bindings) {
     Object value = evaluate(expression, bindings);

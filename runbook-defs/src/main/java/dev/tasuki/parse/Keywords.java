@@ -2,6 +2,7 @@ package dev.tasuki.parse;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.definition.ChildMode;
 import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.OnDenied;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The words and keys of the language. */
 final class Keywords {
@@ -42,20 +44,12 @@ final class Keywords {
   /** The source that no alert comes from. */
   static final String SCHEDULE = "schedule";
 
+  /** A queue only carries the alerts of others; CloudWatch's are carried by others. */
   static final List<String> SOURCES =
-      List.of(
-          "alertmanager",
-          "grafana",
-          "sns",
-          "cloudwatch",
-          "eventbridge",
-          "guardduty",
-          "health",
-          "falco",
-          "datadog",
-          "pagerduty",
-          "generic",
-          SCHEDULE);
+      Stream.concat(
+              AlertSettings.SOURCES.stream().filter(source -> !source.equals("sqs")),
+              Stream.of("cloudwatch", SCHEDULE))
+          .toList();
 
   private Keywords() {}
 

@@ -13,12 +13,42 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds what a runbook wants to run for an alert. */
 public final class TriggerMatcher {
+  /** Source of a trigger → other sources whose alerts come in its form, or by way of it. */
+  private static final Map<String, List<String>> ALSO =
+      Map.of(
+          "alertmanager",
+          List.of("grafana"),
+          "sns",
+          List.of("cloudwatch"),
+          "eventbridge",
+          List.of("cloudwatch", "guardduty", "health"));
+
   private TriggerMatcher() {}
+
+  /** Whether a trigger is asked about the alerts of a source. */
+  public static boolean hears(Trigger trigger, String source) {
+    return trigger.source().equals(source)
+        || ALSO.getOrDefault(trigger.source(), List.of()).contains(source);
+  }
+
+  /**
+   * What one trigger starts; empty if its {@code when} is false.
+   *
+   * @throws RunbookException also where {@code when} asks for what the alert does not have
+   */
+  public static Optional<Match> ask(
+      RunbookDefinition runbook, Trigger trigger, SortedMap<String, Object> alert) {
+    Bindings bindings = Bindings.of(Map.of("alert", alert));
+    return Expressions.test(trigger.when(), bindings)
+        ? Optional.of(match(runbook, trigger, alert, bindings))
+        : Optional.empty();
+  }
 
   /**
    * One run that a trigger asks for.
@@ -70,7 +100,7 @@ public final class TriggerMatcher {
     List<Match> matches = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     for (Trigger trigger : runbook.triggers()) {
-      if (!trigger.source().equals(source) || trigger.otherwise() != otherwise) {
+      if (!hears(trigger, source) || trigger.otherwise() != otherwise) {
         continue;
       }
       try {

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox;
 
 import dev.tasuki.installation.Installation;
 import dev.tasuki.message.Messages;
+import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.aws.AwsStandIn;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.controlplane.RealCluster;
@@ -14,11 +15,13 @@ import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.systems.SystemsStandIn;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.trial.TrialAlert;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -208,6 +211,14 @@ public final class Sandbox implements AutoCloseable {
   public StarterApi.Answer sendAlert(String body) {
     systems.alerted(body);
     return api.insist(ALERT, () -> postAlert(body));
+  }
+
+  /** Sends an alert as its source would, and gives the ids of its runs. */
+  public List<String> send(TrialAlert alert) {
+    SourcePost post = SourcePost.of(alert, Instant.now(), StateFolder.REGION);
+    systems.alerted(post.body());
+    return api.insist(ALERT, () -> api.postAlert(post.integration(), alertToken, post.body()))
+        .runs();
   }
 
   /** Makes the node with the most budgeted pods NotReady, and says which one it is. */

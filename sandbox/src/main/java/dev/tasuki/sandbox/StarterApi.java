@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.json.Json;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -42,7 +44,19 @@ public final class StarterApi {
    *
    * @param retryAfter header of that name; empty text if there is none
    */
-  public record Answer(int status, String body, String retryAfter) {}
+  public record Answer(int status, String body, String retryAfter) {
+    /** The runs of a post of alerts; throws with the starter's reason if there is none. */
+    public List<String> runs() {
+      List<String> ids =
+          status == 202
+              ? Json.read(body, JsonNode.class).path("runs").findValuesAsText("id")
+              : List.of();
+      if (ids.isEmpty()) {
+        throw new IllegalStateException("the alert started nothing: " + status + " " + body);
+      }
+      return ids;
+    }
+  }
 
   /** Asks again and again while nobody answers, or the answer is to come again later. */
   Answer insist(Duration atMost, Supplier<Answer> ask) {

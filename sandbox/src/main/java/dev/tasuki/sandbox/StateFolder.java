@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.systems.SystemsStandIn;
 import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The folder that everything of one sandbox is in; made anew each time, and nobody else's until it
@@ -183,6 +185,7 @@ final class StateFolder implements AutoCloseable {
         - { approvers: ["%s"], number: 1, expires: 1h, valid-for: 1h }
       may:
         - { verbs: [execute], who: ["%s", "alert:%s"] }
+        - { verbs: [execute], who: %s }
     slack:
       api: "%s"
       channel: %s
@@ -194,6 +197,7 @@ final class StateFolder implements AutoCloseable {
       verifying: [ { id: %s, public: "%s" } ]
     alerts:
       %s: { source: alertmanager, tokens: [%s], targets: [%s], start: execute }
+    %s
     evidence: { folder: %s }
     worker: { management-port: %d }
     starter: { port: %d, management-port: %d }
@@ -219,6 +223,7 @@ final class StateFolder implements AutoCloseable {
             DemoPerson.ON_CALL,
             DemoPerson.ON_CALL,
             INTEGRATION,
+            Json.write(SourcePost.INTEGRATIONS.stream().map(name -> "alert:" + name).toList()),
             facts.slack().api(),
             facts.slack().channel(),
             facts.slack().team(),
@@ -231,6 +236,9 @@ final class StateFolder implements AutoCloseable {
             INTEGRATION,
             reference("alert-token"),
             CLUSTER,
+            SourcePost.INTEGRATIONS.stream()
+                .map(this::integration)
+                .collect(Collectors.joining("\n")),
             Json.write(file("evidence").toString()),
             ports.workerManagement(),
             ports.starter(),
@@ -247,6 +255,11 @@ final class StateFolder implements AutoCloseable {
             Json.write(secretFile("kubeconfig").toString()),
             CLUSTER,
             CLUSTER);
+  }
+
+  private String integration(String source) {
+    return "  %s: { source: %s, tokens: [%s], targets: [%s, %s], start: execute }"
+        .formatted(source, source, reference("alert-token"), CLUSTER, ACCOUNT);
   }
 
   private String reference(String secret) {

@@ -1,16 +1,11 @@
 package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.signature.Signer;
-import dev.tasuki.starter.alert.AlertCounts;
-import dev.tasuki.starter.alert.Alerts;
-import dev.tasuki.starter.alert.Integrations;
-import dev.tasuki.starter.alert.WantedRuns;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.health.OverviewGauges;
 import dev.tasuki.starter.health.Readiness;
@@ -68,11 +63,6 @@ final class StarterBeans {
   @Singleton
   Identities identities(TasukiConfiguration configuration, Clock clock) {
     return new Identities(configuration.people(), clock);
-  }
-
-  @Singleton
-  Integrations integrations(TasukiConfiguration configuration, Secrets secrets) {
-    return new Integrations(configuration.alerts(), secrets);
   }
 
   @Singleton
@@ -159,12 +149,6 @@ final class StarterBeans {
         switches, freezing, temporal, index, targets, signer, allowances, audit, clock);
   }
 
-  /** From the beginning, not from the first alert on: that one has to be an increase. */
-  @Context
-  AlertCounts alertCounts(TasukiConfiguration configuration, MeterRegistry meters) {
-    return new AlertCounts(configuration.alerts().keySet(), meters);
-  }
-
   @Singleton
   Memories memories(
       TasukiConfiguration configuration, WorkflowClient client, TemporalRuns temporal) {
@@ -178,28 +162,6 @@ final class StarterBeans {
     LeftOutFiles files = new LeftOutFiles(runbooks, memories);
     files.begin();
     return files;
-  }
-
-  @Singleton
-  Alerts alerts(
-      TasukiConfiguration configuration,
-      Runbooks runbooks,
-      ConfiguredTargets targets,
-      Runs runs,
-      Memories memories,
-      Breakers breakers,
-      Allowances allowances,
-      Audit audit,
-      AlertCounts counts,
-      Clock clock) {
-    return new Alerts(
-        new WantedRuns(runbooks, targets, allowances, audit, configuration.language()),
-        runs,
-        memories,
-        breakers,
-        audit,
-        counts,
-        clock);
   }
 
   @Singleton

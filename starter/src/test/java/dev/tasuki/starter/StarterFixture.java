@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.breaker.BreakersOfTarget;
+import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Keys;
@@ -357,7 +358,8 @@ final class StarterFixture implements AutoCloseable {
         "alertmanager",
         List.of(new SecretReference("env:ALERT_TOKEN")),
         List.of("prod-a"),
-        start);
+        start,
+        AlertSettings.NONE);
   }
 
   private static TasukiConfiguration.Member member(String name, String token, LocalDate expires) {

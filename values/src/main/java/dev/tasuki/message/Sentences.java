@@ -50,6 +50,7 @@ public final class Sentences {
                 "hands",
                 "histories",
                 "awsactions",
+                "alerts",
                 "calls",
                 "probes",
                 "accounts",

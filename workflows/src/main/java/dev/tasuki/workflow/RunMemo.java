@@ -1,5 +1,6 @@
 package dev.tasuki.workflow;
 
+import dev.tasuki.json.Json;
 import dev.tasuki.record.StartRecord;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,12 @@ public final class RunMemo {
    */
   public static final String WAITING = "waiting";
 
+  /** Digest of the identity of the run's alert, by which the alert's end finds the run. */
+  public static final String ALERT = "alert";
+
+  /** When that alert began, ISO 8601. */
+  public static final String ALERT_SINCE = "alertSince";
+
   private RunMemo() {}
 
   public static Map<String, Object> of(StartRecord start) {
@@ -45,6 +52,13 @@ public final class RunMemo {
     memo.put(REQUESTER, start.requester().name());
     memo.put(ENVIRONMENT, start.target().environment());
     start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
+    start
+        .alert()
+        .ifPresent(
+            alert -> {
+              memo.put(ALERT, Json.digestOfText(alert.identity()));
+              memo.put(ALERT_SINCE, alert.since().toString());
+            });
     return memo;
   }
 }

@@ -112,6 +112,11 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
             .formatted(call));
   }
 
+  /** Sends a request that belongs to no run, once: no limit or fence counts for it. */
+  public AwsAnswer outsideRuns(AwsCall call, AwsGrant grant) {
+    return send(call, grant, () -> {});
+  }
+
   /** Elsewhere a member of this name means other things, such as a long validation. */
   private static boolean hasDryRun(AwsCall call) {
     AwsService service = AwsServices.of(call.service());

@@ -158,7 +158,11 @@ final class InstallIT {
     assertThat(restarts(machine)).isNotEmpty();
     assertThat(machine.type("tasuki show " + run)).contains("ben");
     try (Stream<Path> sealed = Files.walk(machine.file("/var/lib/tasuki/evidence"))) {
-      assertThat(sealed.filter(Files::isRegularFile)).isNotEmpty();
+      assertThat(
+              sealed
+                  .filter(Files::isRegularFile)
+                  .filter(file -> !file.toString().contains("/alerts/")))
+          .isNotEmpty();
     }
   }
 

@@ -32,6 +32,9 @@ public final class AlertCounts {
           "trigger-failed",
           "unmatched",
           "resolved",
+          "ignored",
+          "replayed",
+          "left-out",
           DEFERRED,
           UNREADABLE,
           UNAUTHENTICATED);
@@ -55,13 +58,12 @@ public final class AlertCounts {
         .register(meters);
   }
 
-  void count(String integration, String outcome) {
-    counter(integration, outcome).increment();
+  void count(String integration, String outcome, int number) {
+    counter(integration, outcome).increment(number);
   }
 
-  /** A post was refused since it showed no token of the integration that it names. */
-  public void unauthenticated(String integration) {
-    // Anybody can make up names.
-    count(integrations.contains(integration) ? integration : "unknown", UNAUTHENTICATED);
+  /** The name under which a post is counted: anybody can make up names. */
+  String known(String integration) {
+    return integrations.contains(integration) ? integration : "unknown";
   }
 }

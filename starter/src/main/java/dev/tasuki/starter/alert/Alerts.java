@@ -1,228 +1,179 @@
 package dev.tasuki.starter.alert;
 
+import com.google.common.util.concurrent.Striped;
 import dev.tasuki.api.StartAnswer;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.Breakers;
-import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.ResolvedAlerts;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.source.Alert;
 import dev.tasuki.storm.Breaker;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.Gatherers;
 
 /**
- * Turns a post of alerts into runs. Each alert is judged by itself: one that starts nothing keeps
- * no other from starting.
+ * Turns alerts into runs, the most severe first. Each alert is judged by itself: one that starts
+ * nothing keeps no other from starting.
  */
-public final class Alerts {
-  private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
-
-  /** Temporal keeps a run for at least a day after its end. */
-  private static final Duration SURELY_KEPT = Duration.ofHours(23);
-
-  /** Of one post; a storm of them would drown each other. */
-  private static final int MOST_NOTICES = 20;
+final class Alerts {
+  private static final int LOOKUPS_AT_ONCE = 8;
 
   private final WantedRuns wantedRuns;
   private final Runs runs;
-  private final Memories memories;
-  private final Breakers breakers;
-  private final Audit audit;
-  private final AlertCounts counts;
-  private final Clock clock;
+  private final ExistingRuns existing;
+  private final ResolvedAlerts resolved;
+  private final RulingQueue<AlertStart, Optional<Breaker>> rulings;
+  private final Striped<Lock> identities = Striped.lazyWeakLock(4_096);
 
-  public Alerts(
+  Alerts(
       WantedRuns wantedRuns,
       Runs runs,
-      Memories memories,
-      Breakers breakers,
-      Audit audit,
-      AlertCounts counts,
-      Clock clock) {
+      ExistingRuns existing,
+      ResolvedAlerts resolved,
+      Breakers breakers) {
     this.wantedRuns = wantedRuns;
     this.runs = runs;
-    this.memories = memories;
-    this.breakers = breakers;
-    this.audit = audit;
-    this.counts = counts;
-    this.clock = clock;
+    this.existing = existing;
+    this.resolved = resolved;
+    this.rulings =
+        new RulingQueue<>(
+            (target, starts) -> {
+              SortedMap<String, Breaker> holding = breakers.holding(target, starts);
+              return starts.stream()
+                  .map(one -> Optional.ofNullable(holding.get(one.start().id())))
+                  .toList();
+            });
   }
 
   /**
-   * Takes a post of an authenticated integration.
-   *
-   * @throws RunbookException {@code USAGE_WRONG} for a body that is none, {@code
-   *     TEMPORAL_UNREACHABLE} or {@code NO_WORKER} when the sender has to repeat it: what was
-   *     started already is joined then
+   * Throws {@code TEMPORAL_UNREACHABLE} or {@code NO_WORKER}, perhaps as the cause of a {@code
+   * CompletionException}.
    */
-  public AlertAnswer take(Integration integration, byte[] body) {
-    try {
-      return taken(integration, AlertmanagerPost.read(body));
-    } catch (RunbookException e) {
-      if (e.error().category() == ErrorCategory.UNREACHABLE) {
-        count(integration, AlertCounts.DEFERRED);
-      } else if (e.error() == RunbookError.USAGE_WRONG) {
-        count(integration, AlertCounts.UNREADABLE);
-      }
-      throw e;
-    }
-  }
-
-  private AlertAnswer taken(Integration integration, AlertmanagerPost post) {
-    if (post.leftOut() > 0) {
-      LOG.warn(
-          "{} alerts of integration {} were not looked at; see max_alerts of its receiver",
-          post.leftOut(),
-          integration.name());
-    }
-    Told told = new Told();
-    post.unreadable().forEach(why -> unreadable(integration, why, told));
+  void take(Integration integration, List<Alert> alerts, AlertOutcomes outcomes) {
     List<WantedRun> starts = new ArrayList<>();
-    for (Alert alert : post.alerts()) {
-      starts.addAll(wanted(integration, alert, told));
-    }
-    // One that had its run is joined, whatever else is held back.
-    starts.removeIf(wanted -> joined(integration, wanted, told));
-    SortedMap<String, Breaker> holding =
-        breakers.holding(starts.stream().map(WantedRun::asked).toList());
-    for (WantedRun wanted : starts) {
-      Breaker breaker = holding.get(wanted.start().id());
-      if (breaker == null) {
-        start(integration, wanted, told);
-      } else {
-        told.heldBack.add(heldBack(integration, wanted, breaker));
+    List<Alert> over = new ArrayList<>();
+    for (Alert sent : alerts.stream().sorted(Comparator.comparing(Alert::severity)).toList()) {
+      Alert alert = wantedRuns.placed(integration, sent);
+      switch (alert.status()) {
+        case IGNORED -> outcomes.noRun(alert, "ignored");
+        case RESOLVED -> over.add(alert);
+        case FIRING -> {
+          if (alert.episodes().size() > 1) {
+            startAlone(integration, alert, outcomes);
+          } else {
+            starts.addAll(wanted(integration, alert, outcomes));
+          }
+        }
+      }
+      if (starts.size() >= RulingQueue.AT_ONCE) {
+        start(integration, starts, outcomes);
+        starts.clear();
       }
     }
-    return told.answer();
+    start(integration, starts, outcomes);
+    over.forEach(alert -> resolve(integration, alert, outcomes));
   }
 
-  /** What the sender is answered, as it comes about. */
-  private static final class Told {
-    private final List<AlertAnswer.Run> runs = new ArrayList<>();
-    private final List<AlertAnswer.HeldBack> heldBack = new ArrayList<>();
-    private final List<AlertAnswer.NotStarted> notStarted = new ArrayList<>();
-
-    /** What people are told of in chat. */
-    private final Set<List<String>> kinds = new HashSet<>();
-
-    AlertAnswer answer() {
-      return new AlertAnswer(
-          runs.stream().distinct().toList(),
-          heldBack.stream().distinct().toList(),
-          notStarted.stream().distinct().limit(AlertAnswer.SHOWN).toList());
-    }
-  }
-
-  private void unreadable(Integration integration, String why, Told told) {
-    count(integration, AlertCounts.UNREADABLE);
-    LOG.warn("an alert of {} cannot be read: {}", integration.name(), why);
-    told.notStarted.add(new AlertAnswer.NotStarted("", "", RunbookError.USAGE_WRONG.id(), why));
-  }
-
-  private List<WantedRun> wanted(Integration integration, Alert alert, Told told) {
-    if (!alert.firing()) {
-      count(integration, "resolved");
-      List<String> open =
-          runs.alertResolved(
-              integration.source(),
-              List.of("alert", integration.name(), alert.identity(), alert.since().toString()),
-              alert.asSeenByTriggers());
-      LOG.info("alert {} of {} is resolved; told: {}", alert.name(), integration.name(), open);
-      return List.of();
-    }
+  private List<WantedRun> wanted(Integration integration, Alert alert, AlertOutcomes outcomes) {
     WantedRuns.Found found = wantedRuns.of(integration, alert);
     if (found.wanted().isEmpty() && found.unstarted().isEmpty()) {
-      count(integration, "unmatched");
-      LOG.info("no runbook answers alert \"{}\" of {}", alert.name(), integration.name());
+      outcomes.noRun(alert, "unmatched");
     }
-    found.unstarted().forEach(one -> unstarted(integration, one, told));
+    found.unstarted().forEach(outcomes::unstarted);
     return found.wanted();
   }
 
-  private void unstarted(Integration integration, Unstarted unstarted, Told told) {
-    drop(integration, unstarted.runbook(), unstarted.outcome(), unstarted.why());
-    told.notStarted.add(unstarted.answer());
-    List<String> kind = unstarted.kind(integration.name());
-    if (told.kinds.size() < MOST_NOTICES && told.kinds.add(kind)) {
-      memories.tell(unstarted.notice(), kind);
+  /** Events of neighbouring windows want different ids, so Temporal would not make them one run. */
+  private void startAlone(Integration integration, Alert alert, AlertOutcomes outcomes) {
+    Lock lock = identities.get(alert.identity());
+    lock.lock();
+    try {
+      start(integration, wanted(integration, alert, outcomes), outcomes);
+    } finally {
+      lock.unlock();
     }
   }
 
-  /** Whether this episode of the alert had its run, even one that Temporal has forgotten. */
-  private boolean joined(Integration integration, WantedRun wanted, Told told) {
-    String id = wanted.start().id();
-    boolean firesForLong = wanted.alert().since().plus(SURELY_KEPT).isBefore(clock.instant());
-    switch (runs.presence(id)) {
-      case OPEN -> {
-        if (firesForLong) {
-          memories.answered(id);
-        }
-      }
-      case OVER -> memories.answered(id);
-      case NONE -> {
-        if (!firesForLong || !memories.hadRun(id)) {
-          return false;
-        }
-        memories.answered(id);
+  private void start(Integration integration, List<WantedRun> all, AlertOutcomes outcomes) {
+    // One that had its run is joined, whatever else is held back.
+    Iterator<Optional<String>> found =
+        all.stream()
+            .gather(Gatherers.mapConcurrent(LOOKUPS_AT_ONCE, existing::of))
+            .toList()
+            .iterator();
+    List<WantedRun> fresh = new ArrayList<>();
+    all.forEach(
+        wanted ->
+            found
+                .next()
+                .ifPresentOrElse(run -> outcomes.run(wanted, run, true), () -> fresh.add(wanted)));
+    Iterator<CompletableFuture<Optional<Breaker>>> ruled;
+    synchronized (rulings) {
+      ruled =
+          fresh.stream()
+              .map(
+                  one ->
+                      rulings.add(
+                          one.start().target().name(),
+                          one.alert().severity(),
+                          one.asked(integration)))
+              .toList()
+              .iterator();
+    }
+    for (WantedRun wanted : fresh) {
+      Optional<Breaker> breaker = ruled.next().join();
+      if (breaker.isPresent()) {
+        existing.heldBack(wanted);
+        outcomes.heldBack(wanted, breaker.get());
+      } else {
+        begin(wanted, outcomes);
       }
     }
-    told.runs.add(said(integration, wanted, "joined"));
-    return true;
   }
 
-  private void start(Integration integration, WantedRun wanted, Told told) {
+  private void begin(WantedRun wanted, AlertOutcomes outcomes) {
     try {
       StartAnswer answer = runs.start(wanted.start());
-      String state = answer.joined() ? "joined" : wanted.proposed() ? "proposed" : "started";
-      told.runs.add(said(integration, wanted, state));
+      outcomes.run(wanted, answer.id(), answer.joined());
+      existing.started(wanted);
     } catch (RunbookException e) {
       if (e.error().category() == ErrorCategory.UNREACHABLE) {
         throw e;
       }
-      String id = wanted.start().runbook().definition().id();
-      drop(integration, id, "refused", e);
-      told.notStarted.add(
-          new AlertAnswer.NotStarted(
-              wanted.alert().name(), id, e.error().id(), String.valueOf(e.getMessage())));
+      outcomes.unstarted(
+          new Unstarted(
+              wanted.alert(), wanted.runbook(), "refused", wanted.start().target().name(), e));
     }
   }
 
-  private AlertAnswer.Run said(Integration integration, WantedRun wanted, String state) {
-    String id = wanted.start().id();
-    count(integration, state);
-    LOG.info("alert of {} {} run {}", integration.name(), state, id);
-    return new AlertAnswer.Run(id, state, wanted.ignored());
-  }
-
-  private AlertAnswer.HeldBack heldBack(
-      Integration integration, WantedRun wanted, Breaker breaker) {
-    RunbookException why = new RunbookException(breaker.error(), breaker.inWords());
-    drop(integration, breaker.runbook(), "held-back-" + breaker.kind().word(), why);
-    return new AlertAnswer.HeldBack(
-        breaker.runbook(),
-        breaker.target(),
-        breaker.error().id(),
-        breaker.inWords(),
-        breaker.until(),
-        wanted.command());
-  }
-
-  private void drop(Integration integration, String runbook, String outcome, RunbookException why) {
-    count(integration, outcome);
-    audit.refused("alert", "alert:" + integration.name(), runbook, why);
-  }
-
-  private void count(Integration integration, String outcome) {
-    counts.count(integration.name(), outcome);
+  /** The end of an event need not look like its beginning, so its runs are searched for too. */
+  private void resolve(Integration integration, Alert alert, AlertOutcomes outcomes) {
+    Set<String> ids = new TreeSet<>();
+    for (boolean otherwise : List.of(false, true)) {
+      wantedRuns.of(integration, alert, otherwise).wanted().forEach(run -> ids.addAll(run.ids()));
+    }
+    if (!alert.repeats()) {
+      ids.addAll(
+          resolved.open(
+              wantedRuns.hearing(alert.source()),
+              integration.targets(),
+              alert.identity(),
+              alert.since(),
+              Optional.of("alert:" + integration.name()).filter(_ -> !alert.ofAws())));
+    }
+    ids.forEach(resolved::tell);
+    outcomes.noRun(alert, "resolved");
   }
 }

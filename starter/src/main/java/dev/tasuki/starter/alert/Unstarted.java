@@ -3,6 +3,7 @@ package dev.tasuki.starter.alert;
 import dev.tasuki.attempt.Notice;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.source.Alert;
 import dev.tasuki.starter.text.Bounded;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,17 @@
 package dev.tasuki.starter.alert;
 
+import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.json.Json;
-import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.starter.source.Alert;
+import dev.tasuki.trigger.AlertSeverity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,21 +21,36 @@ import java.util.TreeMap;
  * @param proposed whether it only proposes itself to people
  * @param command by which a person starts it
  * @param ignored why values that the alert gives for optional parameters are not used
+ * @param ids of this run, and then of others that the alert joins if they exist
+ * @param limited why it only diagnoses though trigger and integration say {@code execute}
  */
-record WantedRun(RunStart start, boolean proposed, String command, List<String> ignored) {
+record WantedRun(
+    RunStart start,
+    boolean proposed,
+    String command,
+    List<String> ignored,
+    Alert alert,
+    List<String> ids,
+    Optional<RunbookException> limited) {
   private static final int DIGITS = 16;
 
   WantedRun {
     ignored = List.copyOf(ignored);
   }
 
-  AlertOrigin alert() {
-    return start.alert().orElseThrow();
+  String runbook() {
+    return start.runbook().definition().id();
   }
 
   /** As the breakers look at it. */
-  AlertStart asked() {
-    return new AlertStart(start, alert().name(), alert().since(), command, things());
+  AlertStart asked(Integration integration) {
+    return new AlertStart(
+        start,
+        alert().name(),
+        alert().since(),
+        command,
+        things(),
+        alert.severity() == AlertSeverity.CRITICAL ? integration.settings().criticalReserve() : 0);
   }
 
   /**

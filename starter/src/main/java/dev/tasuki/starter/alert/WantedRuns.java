@@ -1,8 +1,10 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.Verb;
+import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.TriggerStart;
 import dev.tasuki.message.Messages;
 import dev.tasuki.policy.Allowances;
@@ -12,22 +14,25 @@ import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.StartableRunbook;
 import dev.tasuki.starter.run.StartableRunbook.Fitted;
 import dev.tasuki.starter.run.StartableRunbook.TriggerMatch;
 import dev.tasuki.starter.run.StartableRunbook.Triggered;
+import dev.tasuki.starter.source.Alert;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.trigger.TriggerMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** Says which runs an alert wants. Each trigger of each runbook is asked by itself. */
-public final class WantedRuns {
+final class WantedRuns {
   private static final int LONGEST_NAME = 200;
   private static final int LONGEST_LINK = 1_000;
   private static final int LONGEST_REASON = 1_000;
@@ -35,20 +40,33 @@ public final class WantedRuns {
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
   private final Allowances allowances;
-  private final Audit audit;
+  private final AlertTargets names;
+  private final AlertPlaces places;
   private final Locale language;
 
-  public WantedRuns(
-      Runbooks runbooks,
-      ConfiguredTargets targets,
-      Allowances allowances,
-      Audit audit,
-      Locale language) {
+  WantedRuns(TasukiConfiguration configuration, Runbooks runbooks) {
     this.runbooks = runbooks;
-    this.targets = targets;
-    this.allowances = allowances;
-    this.audit = audit;
-    this.language = language;
+    this.targets = new ConfiguredTargets(configuration);
+    this.allowances = new Allowances(configuration.policy().may());
+    this.names = new AlertTargets(configuration);
+    this.places = new AlertPlaces(configuration);
+    this.language = configuration.language();
+  }
+
+  /** The alert as the triggers are to be asked about it. */
+  Alert placed(Integration integration, Alert alert) {
+    return places.placed(integration, alert);
+  }
+
+  /** Ids of the runbooks that have a trigger for a source. */
+  List<String> hearing(String source) {
+    return runbooks.all().stream()
+        .map(StartableRunbook::definition)
+        .filter(
+            one ->
+                one.triggers().stream().anyMatch(trigger -> TriggerMatcher.hears(trigger, source)))
+        .map(RunbookDefinition::id)
+        .toList();
   }
 
   /** What the runbooks make of one alert; both are empty where none answers it. */
@@ -70,13 +88,13 @@ public final class WantedRuns {
     return new Found(otherwise.wanted(), unstarted);
   }
 
-  private Found of(Integration integration, Alert alert, boolean otherwise) {
+  Found of(Integration integration, Alert alert, boolean otherwise) {
+    SortedMap<String, Object> seen = alert.asSeenByTriggers();
     List<WantedRun> wanted = new ArrayList<>();
     List<Unstarted> unstarted = new ArrayList<>();
     for (StartableRunbook runbook : runbooks.all()) {
       String id = runbook.definition().id();
-      Triggered triggered =
-          runbook.match(integration.source(), alert.asSeenByTriggers(), otherwise);
+      Triggered triggered = runbook.match(alert.source(), seen, otherwise);
       for (String failure : triggered.failures()) {
         unstarted.add(
             new Unstarted(
@@ -87,26 +105,45 @@ public final class WantedRuns {
                 new RunbookException(RunbookError.EXPRESSION_INVALID, failure)));
       }
       for (TriggerMatch match : triggered.matches()) {
-        String named = Bounded.line(match.target(), LONGEST_NAME);
-        String outcome = "target-unknown";
-        try {
-          Target target = target(runbook, match);
-          outcome = "refused";
-          checkMayName(integration, runbook, target);
-          outcome = "parameter-invalid";
-          Fitted fitted = runbook.fit(match.parameters());
-          var _ = runbook.parameters(fitted.values());
-          outcome = "not-allowed";
-          WantedRun run = wanted(integration, runbook, match, target, fitted, alert);
-          outcome = "refused";
-          targets.checkSystems(runbook.pin(), target, run.start().mode());
-          wanted.add(run);
-        } catch (RunbookException e) {
-          unstarted.add(new Unstarted(alert, id, outcome, named, e));
-        }
+        Found found = of(integration, alert, runbook, match);
+        // Of two triggers that want the same run, the first counts.
+        found.wanted().stream()
+            .filter(
+                run ->
+                    wanted.stream().noneMatch(other -> other.start().id().equals(run.start().id())))
+            .forEach(wanted::add);
+        unstarted.addAll(found.unstarted());
       }
     }
     return new Found(wanted, unstarted);
+  }
+
+  /** What comes of one trigger that fits. */
+  Found of(Integration integration, Alert alert, StartableRunbook runbook, TriggerMatch match) {
+    String outcome = "target-unknown";
+    try {
+      Target target = target(runbook, match, alert);
+      outcome = "refused";
+      checkMayName(integration, runbook, target);
+      outcome = "parameter-invalid";
+      Fitted fitted = runbook.fit(match.parameters());
+      var _ = runbook.parameters(fitted.values());
+      outcome = "not-allowed";
+      WantedRun run = wanted(integration, runbook, match, target, fitted, alert);
+      outcome = "refused";
+      targets.checkSystems(runbook.pin(), target, run.start().mode());
+      return new Found(List.of(run), List.of());
+    } catch (RunbookException e) {
+      return new Found(
+          List.of(),
+          List.of(
+              new Unstarted(
+                  alert,
+                  runbook.definition().id(),
+                  outcome,
+                  Bounded.line(match.target(), LONGEST_NAME),
+                  e)));
+    }
   }
 
   private WantedRun wanted(
@@ -117,7 +154,17 @@ public final class WantedRuns {
       Fitted fitted,
       Alert alert) {
     String id = runbook.definition().id();
-    Mode mode = mode(integration, runbook, target, match.start());
+    boolean executes =
+        match.start() == TriggerStart.EXECUTE && integration.start().equals(Mode.EXECUTE.word());
+    Optional<RunbookException> limited =
+        executes ? whyNotExecute(integration, id, target) : Optional.empty();
+    Mode mode = executes && limited.isEmpty() ? Mode.EXECUTE : Mode.DIAGNOSE;
+    // An alarm that is wired twice is one run, unless one way may start more than the other.
+    String scope = alert.ofAws() ? "aws/" + integration.start() : integration.name();
+    List<List<String>> causes =
+        alert.episodes().stream()
+            .map(episode -> List.of("alert", scope, alert.identity(), episode, id, target.name()))
+            .toList();
     allowances.check(asker(integration), Verb.ofMode(mode.word()), id, target.environment());
     boolean proposed = match.start() == TriggerStart.PROPOSE;
     String command = Bounded.line(Proposal.command(id, fitted.values(), target), Proposal.LONGEST);
@@ -130,25 +177,26 @@ public final class WantedRuns {
             mode,
             reason(proposed, command, fitted.ignored()),
             Optional.of(origin(integration, alert, proposed)),
-            List.of(
-                "alert",
-                integration.name(),
-                alert.identity(),
-                alert.since().toString(),
-                id,
-                target.name()),
-            alert.severity(),
+            causes.isEmpty() ? List.of() : causes.getFirst(),
+            Bounded.line(alert.labels().getOrDefault("severity", ""), LONGEST_NAME),
             Optional.empty());
-    return new WantedRun(start, proposed, command, fitted.ignored());
+    return new WantedRun(
+        start,
+        proposed,
+        command,
+        fitted.ignored(),
+        alert,
+        causes.stream().map(cause -> RunIds.of(id, target.name(), cause)).toList(),
+        limited);
   }
 
   /** Never a choice of ours: a trigger that names no target starts nothing that needs one. */
-  private Target target(StartableRunbook runbook, TriggerMatch match) {
+  private Target target(StartableRunbook runbook, TriggerMatch match, Alert alert) {
     return targets.choose(
         runbook.definition(),
         runbook.definition().target() == TargetKind.NONE
             ? Optional.empty()
-            : Optional.of(match.target()));
+            : Optional.of(names.name(runbook.definition().target(), match.target(), alert)));
   }
 
   private static void checkMayName(
@@ -189,19 +237,13 @@ public final class WantedRuns {
     return new Person("alert:" + integration.name(), List.of());
   }
 
-  /** The least of what the runbook's trigger asks, the integration may and policy allows. */
-  private Mode mode(
-      Integration integration, StartableRunbook runbook, Target target, TriggerStart asked) {
-    if (asked != TriggerStart.EXECUTE || !integration.start().equals(Mode.EXECUTE.word())) {
-      return Mode.DIAGNOSE;
-    }
+  private Optional<RunbookException> whyNotExecute(
+      Integration integration, String runbook, Target target) {
     try {
-      allowances.check(
-          asker(integration), Verb.EXECUTE, runbook.definition().id(), target.environment());
-      return Mode.EXECUTE;
+      allowances.check(asker(integration), Verb.EXECUTE, runbook, target.environment());
+      return Optional.empty();
     } catch (RunbookException e) {
-      audit.refused("alert", asker(integration).name(), runbook.definition().id(), e);
-      return Mode.DIAGNOSE;
+      return Optional.of(e);
     }
   }
 }

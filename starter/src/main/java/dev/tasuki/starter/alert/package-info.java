@@ -1,9 +1,6 @@
 /**
- * Alerts on their way to runs: whose they are, what they say, which runbooks answer them.
- *
- * <p>Enter by {@link dev.tasuki.starter.alert.Alerts}. Everything in an alert is data: bounded,
- * never evaluated. Another source is another reader beside {@link
- * dev.tasuki.starter.alert.AlertmanagerPost}.
+ * Turns alerts into runs, and keeps what became of them. Enter by {@link
+ * dev.tasuki.starter.alert.AlertDoor}. What a source sends is not known here.
  */
 @NullMarked
 package dev.tasuki.starter.alert;

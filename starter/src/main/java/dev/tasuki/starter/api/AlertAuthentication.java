@@ -1,16 +1,14 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.alert.AlertCounts;
-import dev.tasuki.starter.alert.Integrations;
-import dev.tasuki.starter.audit.Audit;
-import dev.tasuki.starter.identity.SecretComparison;
-import io.micronaut.http.HttpHeaders;
+import dev.tasuki.starter.alert.AlertDoor;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 
 /** Lets nobody post alerts who shows no token of the integration, before any of them is read. */
 @ServerFilter("/alerts/*")
@@ -18,31 +16,30 @@ final class AlertAuthentication {
   private static final String PATH = "/alerts/";
   private static final String INTEGRATION = "tasuki.integration";
 
-  private final Integrations integrations;
-  private final AlertCounts counts;
-  private final Audit audit;
+  private final AlertDoor door;
 
-  AlertAuthentication(Integrations integrations, AlertCounts counts, Audit audit) {
-    this.integrations = integrations;
-    this.counts = counts;
-    this.audit = audit;
+  AlertAuthentication(AlertDoor door) {
+    this.door = door;
   }
 
   @RequestFilter
   void authenticate(MutableHttpRequest<?> request) {
-    String name = request.getPath().substring(PATH.length());
-    try {
-      request.setAttribute(
-          INTEGRATION,
-          integrations.authenticated(
-              name,
-              SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))));
-    } catch (RunbookException e) {
-      counts.unauthenticated(name);
-      String peer = request.getRemoteAddress().getAddress().getHostAddress();
-      audit.refused("access", "peer:" + peer, request.getPath(), e);
-      throw e;
-    }
+    request.setAttribute(
+        INTEGRATION,
+        door.admit(request.getPath().substring(PATH.length()), headers(request), peer(request)));
+  }
+
+  /** The first value of each, by names in lower case. */
+  static Map<String, String> headers(HttpRequest<?> request) {
+    Map<String, String> headers = new HashMap<>();
+    request
+        .getHeaders()
+        .forEachValue((name, value) -> headers.putIfAbsent(name.toLowerCase(Locale.ROOT), value));
+    return headers;
+  }
+
+  static String peer(HttpRequest<?> request) {
+    return request.getRemoteAddress().getAddress().getHostAddress();
   }
 
   /** The integration that a request was authenticated as. */

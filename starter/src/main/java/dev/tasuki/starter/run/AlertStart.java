@@ -13,9 +13,10 @@ import java.util.List;
  * @param since when it began
  * @param command by which a person starts the same
  * @param things as in {@link StormAsk#things}
+ * @param reserve as in {@link StormAsk#reserve}
  */
 public record AlertStart(
-    RunStart start, String alert, Instant since, String command, List<String> things) {
+    RunStart start, String alert, Instant since, String command, List<String> things, int reserve) {
   public AlertStart {
     things = List.copyOf(things);
   }
@@ -29,7 +30,8 @@ public record AlertStart(
         causes,
         command,
         limits,
-        things);
+        things,
+        reserve);
   }
 
   String runbook() {

@@ -1,7 +1,6 @@
 package dev.tasuki.starter.run;
 
-import com.google.common.collect.Lists;
-import com.google.common.util.concurrent.Striped;
+import com.google.common.base.Suppliers;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.configuration.Verb;
 import dev.tasuki.policy.Allowances;
@@ -26,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,19 +33,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** What alerts may start: asked where all starters ask, shown to people, and closed by them. */
 public final class Breakers {
-  private static final int LANES = 256;
-
   /** Starts in one question, which stays below 64 KiB with the longest of names. */
   private static final int AT_ONCE = 20;
-
-  private static final Duration QUEUE = Duration.ofSeconds(30);
 
   /** Who sends alerts does not wait for long, and sends them again. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -63,7 +58,7 @@ public final class Breakers {
   private final Audit audit;
   private final Clock clock;
   private final LongSupplier nanos;
-  private final Striped<Semaphore> lanes = Striped.lazyWeakSemaphore(LANES, 1);
+
   private final Map<String, Seen> open = new ConcurrentHashMap<>();
 
   /**
@@ -100,63 +95,46 @@ public final class Breakers {
 
   /**
    * What holds back which of these starts, by the id that the run would have. What is not held back
-   * counts as started from now on, and a repeat of it is not held back either.
+   * counts as started from now on, and a repeat of it is not held back either. All are of this
+   * target, for which one thread asks at a time.
    *
    * @throws RunbookException {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}; some may count then
    */
-  public SortedMap<String, Breaker> holding(List<AlertStart> starts) {
-    SortedMap<String, List<AlertStart>> byTarget = new TreeMap<>();
-    for (AlertStart start : starts) {
-      byTarget.computeIfAbsent(start.start().target().name(), _ -> new ArrayList<>()).add(start);
-    }
+  public SortedMap<String, Breaker> holding(String target, List<AlertStart> starts) {
     SortedMap<String, Breaker> holding = new TreeMap<>();
-    byTarget.forEach(
-        (target, some) -> holding.putAll(temporal.within(PATIENCE, () -> holding(target, some))));
-    return holding;
-  }
-
-  private SortedMap<String, Breaker> holding(String target, List<AlertStart> starts) {
-    Semaphore lane = lanes.get(target);
-    acquire(lane, target);
-    try {
-      SortedMap<String, Breaker> holding = new TreeMap<>();
-      Optional<StormBoard> board = Optional.empty();
-      for (List<AlertStart> some : Lists.partition(starts, AT_ONCE)) {
-        List<AlertStart> unknown = new ArrayList<>();
-        for (AlertStart start : some) {
-          seen(target, start)
-              .ifPresentOrElse(
-                  breaker -> holding.put(start.start().id(), breaker), () -> unknown.add(start));
-        }
-        if (!unknown.isEmpty()) {
-          StormBoard before = board.orElseGet(() -> temporal.board(target));
-          board = Optional.of(before);
-          holding.putAll(ask(before, unknown));
-        }
+    List<AlertStart> unknown = new ArrayList<>();
+    Supplier<StormBoard> before = Suppliers.memoize(() -> temporal.board(target));
+    for (Iterator<AlertStart> all = starts.iterator(); all.hasNext(); ) {
+      AlertStart start = all.next();
+      seen(target, start)
+          .ifPresentOrElse(
+              breaker -> holding.put(start.start().id(), breaker), () -> unknown.add(start));
+      if (unknown.size() == AT_ONCE || (!all.hasNext() && !unknown.isEmpty())) {
+        holding.putAll(temporal.within(PATIENCE, () -> ask(before.get(), unknown)));
+        unknown.clear();
       }
-      return holding;
-    } finally {
-      lane.release();
     }
+    return holding;
   }
 
   private SortedMap<String, Breaker> ask(StormBoard board, List<AlertStart> starts) {
     List<StormAsk> asks = new ArrayList<>();
+    var causesOf = causes.on(board);
     for (AlertStart start : starts) {
       StormLimits limits = storms.of(start.runbook());
-      asks.add(start.ask(causes.of(board, start.since(), limits.settle()), limits));
+      asks.add(start.ask(causesOf.apply(start.since(), limits.settle()), limits));
     }
     StormRulings rulings = temporal.ask(new StormAsks(board.target(), asks, announce));
     SortedMap<String, Breaker> holding = new TreeMap<>();
     for (StormAsk ask : asks) {
       rulings.holding(ask).ifPresent(breaker -> holding.put(ask.run(), breaker));
     }
-    remember(board.target(), rulings.breakers());
+    remember(board.target(), asks, rulings);
     return holding;
   }
 
-  private void remember(String target, List<Breaker> breakers) {
-    if (breakers.isEmpty()) {
+  private void remember(String target, List<StormAsk> asks, StormRulings rulings) {
+    if (rulings.breakers().isEmpty()) {
       return;
     }
     long asked = nanos.getAsLong();
@@ -164,36 +142,29 @@ public final class Breakers {
         temporal.board(target).starts().stream()
             .map(AdmittedStart::run)
             .collect(Collectors.toUnmodifiableSet());
-    breakers.forEach(
-        breaker -> open.put(key(target, breaker.runbook()), new Seen(breaker, admitted, asked)));
+    for (StormAsk ask : asks) {
+      rulings
+          .holding(ask)
+          .ifPresent(
+              breaker ->
+                  open.put(
+                      key(target, ask.runbook()) + ask.reserve(),
+                      new Seen(breaker, admitted, asked)));
+    }
   }
 
   /**
    * A starter may have ended between the ruling on a run and its start: that one is let through.
    */
   private Optional<Breaker> seen(String target, AlertStart start) {
-    return Optional.ofNullable(open.get(key(target, start.runbook())))
+    return Optional.ofNullable(open.get(key(target, start.runbook()) + start.reserve()))
         .filter(seen -> nanos.getAsLong() - seen.nanos() < FRESH_NANOS)
         .filter(seen -> !seen.admitted().contains(start.start().id()))
         .map(Seen::breaker);
   }
 
   private static String key(String target, String runbook) {
-    return target + ":" + runbook;
-  }
-
-  private static void acquire(Semaphore lane, String target) {
-    try {
-      if (!lane.tryAcquire(QUEUE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new RunbookException(
-            RunbookError.NO_WORKER,
-            "too many alerts of \"" + target + "\" wait to be ruled on; send them again");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunbookException(
-          RunbookError.NO_WORKER, "the starter is being stopped; send the alerts again", e);
-    }
+    return target + ":" + runbook + ":";
   }
 
   /**
@@ -233,7 +204,7 @@ public final class Breakers {
               request.clickId(),
               clock.instant().truncatedTo(ChronoUnit.MILLIS));
       Answer answer = temporal.close(signer.sign(order));
-      open.remove(key(request.target(), request.runbook()));
+      open.keySet().removeIf(key -> key.startsWith(key(request.target(), request.runbook())));
       return answer;
     } catch (RunbookException e) {
       RunbookException told = e.error() == RunbookError.RUN_UNKNOWN ? none(what) : e;

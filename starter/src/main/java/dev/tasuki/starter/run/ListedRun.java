@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.api.RunSummary;
+import dev.tasuki.json.Json;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -55,6 +56,15 @@ record ListedRun(WorkflowExecutionMetadata run) {
 
   String requester() {
     return said(RunMemo.REQUESTER, RunAttributes.REQUESTER).orElse("");
+  }
+
+  /** Whether an episode of this alert started it that had begun by then. */
+  boolean answers(String identity, Instant then) {
+    return memo(RunMemo.ALERT).filter(Json.digestOfText(identity)::equals).isPresent()
+        && memo(RunMemo.ALERT_SINCE)
+            .flatMap(ListedRun::instant)
+            .filter(since -> !since.isAfter(then))
+            .isPresent();
   }
 
   RunSummary summary() {

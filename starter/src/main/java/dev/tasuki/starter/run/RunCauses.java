@@ -3,6 +3,7 @@ package dev.tasuki.starter.run;
 import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
 import dev.tasuki.storm.AdmittedStart;
@@ -10,9 +11,13 @@ import dev.tasuki.storm.StormBoard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,15 +74,25 @@ final class RunCauses {
             .build();
   }
 
-  /** The ids of those runs, the oldest first, for an alert that began at {@code since}. */
-  List<String> of(StormBoard board, Instant since, Duration settle) {
+  /**
+   * Gives the ids of those runs, the oldest first, by when an alert began and how long runs take to
+   * settle. It reads each run once, and is for one thread.
+   */
+  BiFunction<Instant, Duration, List<String>> on(StormBoard board) {
     long began = nanos.getAsLong();
+    Map<String, Changes> read = new HashMap<>();
+    return (since, settle) ->
+        matching(
+            board, run -> read.computeIfAbsent(run, _ -> changes(run, began)).cover(since, settle));
+  }
+
+  private static List<String> matching(StormBoard board, Predicate<String> cause) {
     List<String> runs = new ArrayList<>();
     for (AdmittedStart start : board.starts().reversed()) {
       if (runs.size() == MOST) {
         break;
       }
-      if (start.changing() && changes(start.run(), began).cover(since, settle)) {
+      if (start.changing() && cause.test(start.run())) {
         runs.add(start.run());
       }
     }
@@ -107,6 +122,10 @@ final class RunCauses {
       }
       return changes;
     } catch (RunbookException e) {
+      if (e.error() == RunbookError.RUN_UNKNOWN) {
+        // Admitted, and not started yet.
+        return Changes.NONE;
+      }
       // One run that nobody can read must not hold back every alert of its target.
       LOG.warn("it is not known whether {} made an alert: {}", run, e.getMessage());
       unread.put(run, Changes.NONE);

@@ -14,7 +14,7 @@ public final class RunIds {
   private RunIds() {}
 
   /** The id of a run; the same cause gives the same id. */
-  static String of(String runbook, String target, List<String> cause) {
+  public static String of(String runbook, String target, List<String> cause) {
     return runbook + ":" + target + ":" + hash(cause);
   }
 

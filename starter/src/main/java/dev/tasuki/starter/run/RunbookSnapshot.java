@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.check.CheckedRunbook;
+import com.google.common.base.Suppliers;
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.RunbooksCheckup;
 import dev.tasuki.definition.Parameter;
@@ -12,6 +12,9 @@ import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.plan.HighestRisk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.run.StartableRunbook.Fitted;
+import dev.tasuki.starter.run.StartableRunbook.TriggerMatch;
+import dev.tasuki.starter.run.StartableRunbook.Triggered;
 import dev.tasuki.trigger.TriggerMatcher;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -49,21 +53,30 @@ record RunbookSnapshot(
         .runbooks()
         .forEach(
             (id, checked) ->
-                runbooks.put(id, new OfLibrary(checked, library.bundle(), language.getLanguage())));
+                runbooks.put(
+                    id,
+                    new OfLibrary(
+                        Suppliers.memoize(() -> checked.definition(language.getLanguage())),
+                        Suppliers.memoize(() -> checked.pin(language.getLanguage())),
+                        library.bundle())));
     return new RunbookSnapshot(
         runbooks, library.bundle(), RunbooksCheckup.leftOut(library, Locale.ENGLISH));
   }
 
-  private record OfLibrary(CheckedRunbook checked, Optional<BundleOrigin> bundle, String language)
+  /** Translated and pinned once: each alert asks every runbook. */
+  private record OfLibrary(
+      Supplier<RunbookDefinition> translated,
+      Supplier<PinnedRunbook> pinned,
+      Optional<BundleOrigin> bundle)
       implements StartableRunbook {
     @Override
     public RunbookDefinition definition() {
-      return checked.definition(language);
+      return translated.get();
     }
 
     @Override
     public PinnedRunbook pin() {
-      return checked.pin(language);
+      return pinned.get();
     }
 
     @Override

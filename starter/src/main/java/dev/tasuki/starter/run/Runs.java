@@ -55,7 +55,7 @@ public final class Runs {
   private final Clock clock;
   private final boolean announce;
   private final Locale language;
-  private final ResolvedAlerts resolved;
+
   private final RunViewers viewers;
 
   public Runs(
@@ -86,7 +86,6 @@ public final class Runs {
     this.announce = announce;
     this.language = language;
     this.viewers = new RunViewers(temporal, targets, allowances, audit);
-    this.resolved = new ResolvedAlerts(runbooks, targets, temporal);
   }
 
   /**
@@ -165,21 +164,6 @@ public final class Runs {
                   new RunInput(signed, pinned, announce && !start.quiet(), tags));
             });
     return new StartAnswer(record.workflowId(), !started, links.of(record.workflowId()), List.of());
-  }
-
-  /**
-   * Tells the open runs of an alert that it is over.
-   *
-   * @param source of the integration, as triggers name it
-   * @param cause the first parts of {@link RunStart#cause} that the alert gave its runs: all but
-   *     runbook and target
-   * @param alert as triggers see it
-   * @return the runs that were told
-   * @throws RunbookException {@code TEMPORAL_UNREACHABLE}
-   */
-  public List<String> alertResolved(
-      String source, List<String> cause, SortedMap<String, Object> alert) {
-    return resolved.tell(source, cause, alert, clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.tasuki.starter.text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 
-/** How large a request may be that is no post of alerts. */
+/** How large a request may be that is no group of alerts. */
 public final class BodyLimit {
   private static final int BYTES = 1024 * 1024;
 
@@ -15,10 +15,15 @@ public final class BodyLimit {
    * @throws RunbookException {@code BODY_TOO_LARGE}
    */
   public static byte[] check(byte[] body) {
-    if (body.length > BYTES) {
+    checkSize(body.length);
+    return body;
+  }
+
+  /** Throws {@code BODY_TOO_LARGE}. */
+  public static void checkSize(int bytes) {
+    if (bytes > BYTES) {
       throw new RunbookException(
           RunbookError.BODY_TOO_LARGE, "the body is larger than 1 MiB; send less, or in parts");
     }
-    return body;
   }
 }

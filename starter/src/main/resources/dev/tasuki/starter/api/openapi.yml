@@ -296,9 +296,25 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/alerts:
+    get:
+      operationId: listAlerts
+      summary: Alerts of the last seven days and what became of them, the newest first
+      parameters:
+        - { name: integration, in: query, schema: { type: string } }
+        - { name: outcome, in: query, description: Its beginning., schema: { type: string } }
+        - { name: name, in: query, description: A part of the alert's name., schema: { type: string } }
+        - { name: limit, in: query, schema: { type: integer, default: 50, minimum: 1, maximum: 2000 } }
+      responses:
+        "200":
+          description: One entry for alerts of one name of which the same became
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/AlertEntry" } }
+        default: { $ref: "#/components/responses/Problem" }
   /alerts/{integration}:
     post:
-      summary: Alertmanager's webhook, version 4
+      summary: A post of the integration's source, with its token or signature (docs/alert-sources.md)
       security:
         - integration: []
       parameters:
@@ -622,6 +638,25 @@ components:
       properties:
         counted: { type: boolean }
         message: { type: string }
+    AlertEntry:
+      type: object
+      required: [what, count, first, last, message]
+      properties:
+        what: { $ref: "#/components/schemas/AlertCase" }
+        count: { type: integer, format: int64 }
+        first: { type: string, format: date-time }
+        last: { type: string, format: date-time }
+        message: { type: string }
+    AlertCase:
+      type: object
+      properties:
+        integration: { type: string }
+        alert: { type: string }
+        severity: { type: string }
+        outcome: { type: string }
+        runbook: { type: string }
+        target: { type: string }
+        run: { type: string }
     AlertAnswer:
       type: object
       properties:

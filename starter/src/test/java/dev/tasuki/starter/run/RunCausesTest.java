@@ -42,8 +42,9 @@ final class RunCausesTest {
               System::nanoTime);
 
       assertThat(
-              causes.of(
-                  new StormBoard("prod-a", starts, List.of()), Instant.now(), Duration.ofHours(1)))
+              causes
+                  .on(new StormBoard("prod-a", starts, List.of()))
+                  .apply(Instant.now(), Duration.ofHours(1)))
           .isEmpty();
     }
   }

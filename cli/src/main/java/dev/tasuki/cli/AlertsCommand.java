@@ -1,0 +1,165 @@
+package dev.tasuki.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.api.AlertEntry;
+import dev.tasuki.configuration.AlertSettings;
+import dev.tasuki.configuration.TasukiConfiguration.Integration;
+import dev.tasuki.installation.Program;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.run.TerminalText;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tasuki alerts}. */
+@Command(
+    name = "alerts",
+    description = "Which alerts came, and what became of them.",
+    subcommands = AlertsCommand.Test.class)
+final class AlertsCommand extends ServerCommand {
+  @Option(
+      names = "--integration",
+      paramLabel = "NAME",
+      description = "Only those of this integration.")
+  Optional<String> integration = Optional.empty();
+
+  @Option(
+      names = "--outcome",
+      paramLabel = "WORD",
+      description = "Only this outcome, such as started, unmatched or held-back.")
+  Optional<String> outcome = Optional.empty();
+
+  @Option(
+      names = "--name",
+      paramLabel = "TEXT",
+      description = "Only alerts with this text in their name.")
+  Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "At most so many lines; 50 by default, up to 2000.")
+  int limit = 50;
+
+  @Override
+  ExitCode execute() {
+    Api.Reply<List<AlertEntry>> reply =
+        api()
+            .list(
+                "alerts?limit="
+                    + limit
+                    + query("integration", integration)
+                    + query("outcome", outcome)
+                    + query("name", name),
+                AlertEntry.class);
+    if (output == Output.json || reply.value().isEmpty()) {
+      terminal().print((output == Output.json ? reply.json() : text("alerts.none")) + "\n");
+      return ExitCode.DONE;
+    }
+    TextTable listing = new TextTable(text("alerts.head").split("\\|", -1), terminal().color());
+    for (AlertEntry entry : reply.value()) {
+      AlertEntry.Case what = entry.what();
+      String why =
+          (what.runbook().isEmpty() ? "" : what.runbook() + ": ")
+              + Sentences.in(entry.message(), terminal().language());
+      listing.row(
+          Stream.of(
+                  time(entry.last()),
+                  what.integration(),
+                  what.alert(),
+                  what.severity(),
+                  Long.toString(entry.count()),
+                  what.outcome(),
+                  what.run().isEmpty() ? why : what.run())
+              .map(TerminalText::line)
+              .toArray(String[]::new));
+    }
+    terminal().print(listing.text());
+    return ExitCode.DONE;
+  }
+
+  private static String query(String key, Optional<String> value) {
+    return value.map(text -> "&" + key + "=" + URLEncoder.encode(text, UTF_8)).orElse("");
+  }
+
+  /** {@code tasuki alerts test}. */
+  @Command(
+      name = "test",
+      description =
+          "What an alert would start, with what, or why not, trigger by trigger. Starts nothing.")
+  static final class Test extends ConfiguredCommand {
+    private static final long MOST_BYTES = 8 * 1024 * 1024;
+
+    @Parameters(paramLabel = "FILE", description = "The body of a post, as its sender writes it.")
+    Path post = Path.of("");
+
+    @Option(
+        names = "--source",
+        required = true,
+        paramLabel = "NAME",
+        description = "A source, such as alertmanager or sns, or an integration of tasuki.yml.")
+    String source = "";
+
+    @Option(names = "--json", description = "JSON for programs.")
+    boolean json;
+
+    @Override
+    ExitCode execute() throws IOException {
+      if (!Files.isRegularFile(post) || !Files.isReadable(post) || Files.size(post) > MOST_BYTES) {
+        throw new CliException(ExitCode.WRONG_USAGE, text("alerts.file", post));
+      }
+      if (found().isPresent()) {
+        return run(file());
+      }
+      Path shippedOnly = Files.createTempFile("tasuki", ".yml");
+      try {
+        return run(Files.writeString(shippedOnly, "runbooks: []\n"));
+      } finally {
+        Files.delete(shippedOnly);
+      }
+    }
+
+    private ExitCode run(Path file) {
+      SortedMap<String, Integration> all = configuration(file).alerts();
+      List<String> meant =
+          all.containsKey(source)
+              ? List.of(source)
+              : all.values().stream()
+                  .filter(one -> one.source().equals(source))
+                  .map(Integration::name)
+                  .toList();
+      if (meant.size() > 1) {
+        throw new CliException(
+            ExitCode.WRONG_USAGE, text("alerts.several", source, String.join(", ", meant)));
+      }
+      if (meant.isEmpty() && !AlertSettings.SOURCES.contains(source)) {
+        throw new CliException(
+            ExitCode.WRONG_USAGE,
+            text("alerts.source", source, String.join(", ", AlertSettings.SOURCES)));
+      }
+      JavaRoom room = new JavaRoom(terminal(), messages());
+      return room.await(
+                  room.work(
+                      Program.ALERT_TRIAL,
+                      "256m",
+                      List.of(
+                          post.toString(),
+                          file.toString(),
+                          source,
+                          String.join("", meant),
+                          json ? "json" : "text")))
+              == 0
+          ? ExitCode.DONE
+          : ExitCode.NO;
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.tasuki.starter.alert;
+
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.Breakers;
+import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.ResolvedAlerts;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.sender.Integrations;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Factory;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+
+/** The parts that take alerts, put together. */
+@Factory
+final class AlertBeans {
+  @Singleton
+  @Bean(preDestroy = "close")
+  RecentAlerts recent(TasukiConfiguration configuration, Clock clock) {
+    RecentAlerts recent =
+        new RecentAlerts(configuration.evidence().map(store -> store.resolve("alerts")), clock);
+    recent.begin();
+    return recent;
+  }
+
+  @Singleton
+  Alerts alerts(
+      TasukiConfiguration configuration,
+      Runbooks runbooks,
+      Runs runs,
+      TemporalRuns temporal,
+      Memories memories,
+      Breakers breakers,
+      Clock clock) {
+    return new Alerts(
+        new WantedRuns(configuration, runbooks),
+        runs,
+        new ExistingRuns(runs, memories, clock),
+        new ResolvedAlerts(temporal, clock),
+        breakers);
+  }
+
+  /** From the beginning: the first alert has to be an increase of its count. */
+  @Context
+  AlertDoor door(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Alerts alerts,
+      RecentAlerts recent,
+      Memories memories,
+      Audit audit,
+      MeterRegistry meters) {
+    AlertCounts counts = new AlertCounts(configuration.alerts().keySet(), meters);
+    return new AlertDoor(
+        new Integrations(configuration.alerts(), secrets),
+        alerts,
+        name -> new AlertOutcomes(counts.known(name), counts, recent, audit, memories),
+        audit);
+  }
+}

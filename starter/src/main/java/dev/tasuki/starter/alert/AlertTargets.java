@@ -1,0 +1,120 @@
+package dev.tasuki.starter.alert;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.source.Alert;
+import dev.tasuki.starter.source.ResourceName;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.trigger.AlertPlace;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the configured target that an alert names by ARN, account id or EKS name. */
+record AlertTargets(TasukiConfiguration configuration) {
+  private static final Pattern ACCOUNT_ID = Pattern.compile("\\d{12}");
+
+  /**
+   * The configured name; the text itself if nothing fits.
+   *
+   * @param named what the trigger made of the alert
+   * @throws RunbookException {@code PARAMETER_INVALID} if several fit: none is chosen
+   */
+  String name(TargetKind kind, String named, Alert alert) {
+    AlertPlace place = alert.place();
+    boolean cluster = kind == TargetKind.CLUSTER;
+    String text = named;
+    // The cluster that the alert itself names says more than its account or its bare name.
+    if (!place.cluster().isEmpty()
+        && (named.isEmpty()
+            || (cluster && named.equals(place.account()) && ACCOUNT_ID.matcher(named).matches())
+            || (cluster && eksName(place.cluster()).filter(named::equals).isPresent()))) {
+      text = place.cluster();
+    }
+    // Alertmanager's label has always been Tasuki's name. Others give that of EKS, in some account.
+    if (!text.isEmpty()
+        && text.equals(place.cluster())
+        && !alert.source().equals("alertmanager")
+        && inAnotherAccount(text, place)) {
+      text = "arn:aws:eks:%s:%s:cluster/%s".formatted(place.region(), place.account(), text);
+    }
+    if ((cluster ? configuration.clusters() : configuration.accounts()).containsKey(text)) {
+      return text;
+    }
+    List<String> found =
+        (cluster ? clusters(text, place).map(Cluster::name) : accounts(text, place))
+            .distinct()
+            .toList();
+    if (found.size() > 1) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          "\"%s\" fits several targets (%s); let the alert or the trigger name one of them"
+              .formatted(Bounded.line(text, 200), Bounded.line(String.join(", ", found), 300)));
+    }
+    return found.isEmpty() ? text : found.getFirst();
+  }
+
+  private boolean inAnotherAccount(String name, AlertPlace place) {
+    return ACCOUNT_ID.matcher(place.account()).matches()
+        && new TargetLookup(configuration)
+            .find(name)
+            .flatMap(Target::id)
+            .filter(id -> !id.equals(place.account()))
+            .isPresent();
+  }
+
+  private Stream<Cluster> clusters(String text, AlertPlace place) {
+    Optional<ResourceName> arn = ResourceName.parse(text);
+    Optional<String> id = accountId(text);
+    if (arn.isPresent() && id.isEmpty()) {
+      return Stream.empty();
+    }
+    Optional<String> name = id.isPresent() ? eksName(text) : Optional.of(text);
+    String account = id.orElse(place.account());
+    String region =
+        arn.map(ResourceName::region).filter(one -> !one.isEmpty()).orElse(place.region());
+    TargetLookup lookup = new TargetLookup(configuration);
+    return configuration.clusters().values().stream()
+        .filter(cluster -> name.stream().allMatch(cluster.eksName().orElse(cluster.name())::equals))
+        .filter(
+            cluster ->
+                account.isEmpty()
+                    || account.equals(cluster.account())
+                    || account.equals(lookup.of(cluster).id().orElse("")))
+        .filter(cluster -> region.isEmpty() || region.equals(lookup.of(cluster).region()));
+  }
+
+  private Stream<String> accounts(String text, AlertPlace place) {
+    Optional<String> id = accountId(text);
+    if (id.isEmpty()) {
+      Cluster named = configuration.clusters().get(text);
+      return (named == null ? clusters(text, place) : Stream.of(named))
+          .map(Cluster::account)
+          .filter(name -> !name.isEmpty());
+    }
+    List<Account> all =
+        configuration.accounts().values().stream()
+            .filter(account -> account.id().equals(id.get()))
+            .toList();
+    // One account may be configured once for each region.
+    List<Account> there =
+        all.stream().filter(account -> account.regions().contains(place.region())).toList();
+    return (there.isEmpty() ? all : there).stream().map(Account::name);
+  }
+
+  private static Optional<String> accountId(String text) {
+    return Optional.of(ResourceName.parse(text).map(ResourceName::account).orElse(text))
+        .filter(ACCOUNT_ID.asMatchPredicate());
+  }
+
+  private static Optional<String> eksName(String text) {
+    return ResourceName.parse(text).flatMap(ResourceName::eksCluster);
+  }
+}

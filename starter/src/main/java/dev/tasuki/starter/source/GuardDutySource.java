@@ -1,0 +1,76 @@
+package dev.tasuki.starter.source;
+
+import dev.tasuki.starter.sender.AlertDelivery;
+import dev.tasuki.starter.sender.PostedJson;
+import dev.tasuki.trigger.AlertSeverity;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A finding of GuardDuty, in EventBridge's envelope. Repeats and the administrator's copy are the
+ * same alert.
+ */
+final class GuardDutySource implements AlertSource {
+  static final String SOURCE = "aws.guardduty";
+
+  @Override
+  public AlertBatch read(AlertDelivery post) {
+    return AlertBatch.of(alert(post.json()));
+  }
+
+  static AlertBuilder alert(PostedJson event) {
+    PostedJson finding = EventBridgeSource.detailOf(SOURCE, event);
+    PostedJson resource = finding.at("/resource");
+    PostedJson workload = resource.at("/kubernetesDetails/kubernetesWorkloadDetails");
+    String account = finding.required("/accountId");
+    List<String> resources =
+        Stream.of(
+                "/eksClusterDetails/arn",
+                "/instanceDetails/instanceId",
+                "/accessKeyDetails/accessKeyId",
+                "/s3BucketDetails/0/arn",
+                "/rdsDbInstanceDetails/dbInstanceArn",
+                "/lambdaDetails/functionArn",
+                "/ecsClusterDetails/arn")
+            .map(resource::text)
+            .filter(id -> !id.isEmpty())
+            .toList();
+    return new AlertBuilder(
+            "guardduty",
+            finding.required("/type"),
+            account + "/" + finding.required("/id"),
+            finding.time("/createdAt"))
+        .oneEpisode()
+        .status(
+            finding.text("/service/archived").equals("true")
+                ? Alert.Status.IGNORED
+                : Alert.Status.FIRING)
+        .atAws(account, finding.text("/region"), resources)
+        .label("source", SOURCE)
+        .label("severity", severity(finding.at("/severity").node().asDouble()).word())
+        .label("findingId", finding.text("/id"))
+        .label("detectorId", finding.text("/service/detectorId"))
+        .label("sample", finding.text("/service/additionalInfo/sample"))
+        .label("resourceType", resource.text("/resourceType"))
+        .label("accessKeyId", resource.text("/accessKeyDetails/accessKeyId"))
+        .label("userName", resource.text("/accessKeyDetails/userName"))
+        .label("userType", resource.text("/accessKeyDetails/userType"))
+        .label("instanceId", resource.text("/instanceDetails/instanceId"))
+        .label("bucket", resource.text("/s3BucketDetails/0/name"))
+        .label("cluster", resource.text("/eksClusterDetails/name"))
+        .label("namespace", workload.text("/namespace"))
+        .label("workload", workload.text("/name"))
+        .label("workloadKind", workload.text("/type"))
+        .label("pod", workload.text("/type").matches("(?i)pods?") ? workload.text("/name") : "")
+        .annotation("summary", finding.text("/title"))
+        .annotation("description", finding.text("/description"))
+        .detail(finding);
+  }
+
+  private static AlertSeverity severity(double score) {
+    if (score >= 7) {
+      return score >= 9 ? AlertSeverity.CRITICAL : AlertSeverity.HIGH;
+    }
+    return score >= 4 ? AlertSeverity.MEDIUM : AlertSeverity.LOW;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.tasuki.starter.source;
+
+import dev.tasuki.starter.sender.AlertDelivery;
+import dev.tasuki.starter.sender.PostedJson;
+import dev.tasuki.starter.sender.SnsTopics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A message that SNS posts, or puts into a queue. */
+final class SnsSource implements AlertSource {
+  private final SnsTopics topics = new SnsTopics();
+  private final Function<String, AlertSource> sources;
+
+  SnsSource(Function<String, AlertSource> sources) {
+    this.sources = sources;
+  }
+
+  @Override
+  public Optional<String> authenticate(AlertDelivery post) {
+    return Optional.of(topics.verify(post));
+  }
+
+  @Override
+  public void acknowledge(AlertDelivery post) {
+    if (post.json().text("/Type").equals("SubscriptionConfirmation")) {
+      topics.confirm(post);
+    }
+  }
+
+  /** {@code MessageAttributes} are not read: the signature does not cover them. */
+  @Override
+  public AlertBatch read(AlertDelivery post) {
+    PostedJson envelope = post.json();
+    String arn = envelope.required("/TopicArn");
+    ResourceName topic =
+        ResourceName.parse(arn).orElseThrow(() -> envelope.unexpected("/TopicArn", "ARN"));
+    String type = envelope.required("/Type");
+    String id = envelope.required("/MessageId");
+    Instant sent = envelope.time("/Timestamp");
+    if (!type.equals("Notification")) {
+      return AlertBatch.of(new AlertBuilder("sns", type, id, sent).status(Alert.Status.IGNORED));
+    }
+    String text = envelope.text("/Message");
+    AlertDelivery message = post.carrying(text);
+    Optional<AlertSource> content = post.settings().content().map(sources);
+    if (content.isPresent()) {
+      return content.get().read(message);
+    }
+    String subject = envelope.text("/Subject");
+    AlertBuilder plain =
+        new AlertBuilder("sns", subject.isEmpty() ? topic.resource() : subject, id, sent)
+            .atAws(topic.account(), topic.region(), List.of(arn))
+            .label("topic", topic.resource());
+    if (!text.stripLeading().startsWith("{")) {
+      return AlertBatch.of(plain.annotation("summary", text));
+    }
+    PostedJson json = message.json();
+    return AlertBatch.of(ofAws(json, topic.region()).orElseGet(() -> plain.detail(json)));
+  }
+
+  /** An alarm or an event; empty for any other message. */
+  static Optional<AlertBuilder> ofAws(PostedJson message, String region) {
+    if (message.has("/AlarmName")) {
+      return Optional.of(CloudWatchAlarms.ofMessage(message, region));
+    }
+    return message.has("/detail-type")
+        ? Optional.of(EventBridgeSource.alert(message))
+        : Optional.empty();
+  }
+
+  @Override
+  public Duration answerWithin() {
+    return Duration.ofSeconds(12);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.tasuki.starter.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.api.AlertEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RecentAlertsTest {
+  private static AlertEntry.Case named(String name) {
+    return new AlertEntry.Case("main", name, "low", "unmatched", "", "", "");
+  }
+
+  @Test
+  void startersAddUpTheirBoundedListsAndPassADamagedOneBy(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("torn.json"), "[{}]");
+    try (RecentAlerts earlier = new RecentAlerts(Optional.of(folder), Clock.systemUTC())) {
+      IntStream.range(0, 2_500).forEach(i -> earlier.add(named("a" + i), 1, "old"));
+    }
+    try (RecentAlerts later =
+        new RecentAlerts(
+            Optional.of(folder), Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))) {
+      later.add(named("a2400"), 2, "new");
+      assertThat(later.list())
+          .hasSize(RecentAlerts.MOST)
+          .first()
+          .extracting("count", "message")
+          .containsExactly(3L, "new");
+    }
+  }
+}
