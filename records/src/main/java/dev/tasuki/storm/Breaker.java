@@ -84,7 +84,7 @@ public record Breaker(
     return "tasuki breakers close " + runbook + " --target " + target + " --reason TEXT";
   }
 
-  boolean open(Instant now) {
+  public boolean open(Instant now) {
     return until.filter(end -> !end.isAfter(now)).isEmpty();
   }
 

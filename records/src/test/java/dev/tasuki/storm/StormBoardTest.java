@@ -11,6 +11,7 @@ import dev.tasuki.storm.Breaker.Kind;
 import dev.tasuki.storm.StormBoard.Ruled;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,26 @@ final class StormBoardTest {
             at);
     board = ruled.board();
     return ruled;
+  }
+
+  @Test
+  void aReservePassesAStormsBreakerUntilItIsUsedUpAndNeverThatOfALoop() {
+    List.of("1", "2", "3", "4").forEach(run -> rule("a", "a" + run, NOON));
+    rule("b", "b1", NOON);
+    rule("b", "b2", NOON, "b1");
+    rule("b", "b3", NOON, "b2");
+    List<Boolean> admitted = new ArrayList<>();
+    for (String run : List.of("a5", "a6", "b4")) {
+      Ruled ruled =
+          board.rule(
+              new StormAsk(
+                  run.substring(0, 1), run, "Ill", true, List.of(), "", LIMITS, List.of(), 1),
+              NOON);
+      board = ruled.board();
+      admitted.add(ruled.admitted());
+    }
+    assertThat(admitted).containsExactly(true, false, false);
+    assertThat(board.breakers()).hasSize(2);
   }
 
   private static Instant after(int minutes) {

@@ -30,7 +30,7 @@ final class SandboxContacts {
       kind: Component
       metadata:
         name: shop
-        annotations: { tasuki/tier: tier-1, tasuki/users: all customers, tasuki/runbooks: node-replace }
+        annotations: { tasuki/tier: tier-1, tasuki/users: all customers, tasuki/cluster: prod-a, tasuki/runbooks: node-replace }
       spec: { type: service, lifecycle: production, owner: sre-oncall, dependsOn: ["resource:orders-db"] }
       """;
 

@@ -26,7 +26,15 @@ public final class ProblemText {
     static final KnownSentences SENTENCES =
         KnownSentences.of(
             ProblemText.class,
-            List.of("files", "callers", "steps", "rules", "journal", "settings", "integrations", "accounts"),
+            List.of(
+                "files",
+                "callers",
+                "steps",
+                "rules",
+                "journal",
+                "settings",
+                "integrations",
+                "accounts"),
             List.of("parts", "/dev/tasuki/message/catalogue", "/dev/tasuki/message/operations"),
             KnownSentences.Semicolons.END_SENTENCES);
 

@@ -143,7 +143,7 @@ final class TroubleServers implements AutoCloseable {
   /** Has its source send an alert; the ids of the runs that it started. */
   List<String> fire(TrialAlert alert) {
     if (!monitoring || !ofAlertmanager(alert)) {
-      throw new IllegalStateException("the sandbox cannot send an alert of " + alert.source());
+      return sandbox.send(alert);
     }
     alertAnswers.clear();
     tellAlertmanager(alert, Instant.now().plus(Duration.ofDays(1)));

@@ -122,7 +122,15 @@ public final class Breakers {
     var causesOf = causes.on(board);
     for (AlertStart start : starts) {
       StormLimits limits = storms.of(start.runbook());
-      asks.add(start.ask(causesOf.apply(start.since(), limits.settle()), limits));
+      // To find causes, workers are asked about runs. An open breaker needs none.
+      boolean held =
+          start.reserve() == 0
+              && board
+                  .breaker(start.runbook())
+                  .filter(breaker -> breaker.open(clock.instant().plus(PATIENCE)))
+                  .isPresent();
+      asks.add(
+          start.ask(held ? List.of() : causesOf.apply(start.since(), limits.settle()), limits));
     }
     StormRulings rulings = temporal.ask(new StormAsks(board.target(), asks, announce));
     SortedMap<String, Breaker> holding = new TreeMap<>();

@@ -81,7 +81,7 @@ final class AlertBuilder {
   }
 
   AlertBuilder labels(Map<String, String> more) {
-    more.forEach(labels::putIfAbsent);
+    more.forEach((name, value) -> labels.putIfAbsent(name, value));
     return this;
   }
 

@@ -17,36 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which target an alert names, and what {@code tasuki alerts test} says of it. */
 final class AlertTrialIT {
-  private static final String CONFIGURATION =
-      """
-    runbooks: [runbooks]
-    shipped: [node-replace]
-    accounts:
-      prod: { id: "123456789012", regions: [eu-west-1] }
-      test: { id: "222222222222", regions: [eu-west-1] }
-    clusters:
-      prod-a: { account: prod, eks-name: shop, owner: "@sre" }
-      prod-b: { account: prod, eks-name: shop, region: us-east-1, owner: "@sre" }
-      shop: { account: test, owner: "@sre" }
-    people: { members: { a: {}, b: {}, c: {} }, groups: { "@sre": [a, b, c], "@platform-sre": [a] } }
-    systems: { services: { kind: service-files, folder: services } }
-    alerts:
-      in: { source: %s, tokens: [env:T], targets: [%s] }
-    """;
-  private static final String RUNBOOK =
-      """
-    runbook: look
-    title: Look
-    category: node
-    owner: "@sre"
-    target: %s
-    triggers:
-      - { source: %s, target: "${%s}", start: execute }
-      - { source: %2$s, target: prod-a, when: 'alert.name == "Other"' }
-      - { source: %2$s, target: prod-a, when: 'alert.labels.team == "a"' }
-    steps:
-      - finish: { outcome: done, message: Looked. }
-    """;
 
   @ParameterizedTest
   @CsvSource(
@@ -83,12 +53,11 @@ final class AlertTrialIT {
       throws IOException {
     Files.writeString(
         Files.createDirectory(folder.resolve("runbooks")).resolve("look.yaml"),
-        RUNBOOK.formatted(kind, source, target));
+        runbook(kind, source, target));
     Files.writeString(
         Files.createDirectory(folder.resolve("services")).resolve("all.yaml"),
         "metadata: { name: checkout, annotations: { tasuki/cluster: 'arn:aws:eks:us-east-1:123456789012:cluster/shop' } }");
-    Path file =
-        Files.writeString(folder.resolve("tasuki.yml"), CONFIGURATION.formatted(source, allowed));
+    Path file = Files.writeString(folder.resolve("tasuki.yml"), configuration(source, allowed));
     assertThat(ConfigurationReader.read(file, new TreeMap<>()).text(Locale.ENGLISH))
         .doesNotContain("error");
     Path post =
@@ -108,5 +77,41 @@ final class AlertTrialIT {
             "this condition is false: alert.name",
             "look, trigger 3: starts nothing (no-match)");
     assertThat(code).isEqualTo(said.contains("would start") ? 0 : 1);
+  }
+
+  private static String runbook(String kind, String source, String target) {
+    return """
+    runbook: look
+    title: Look
+    category: node
+    owner: "@sre"
+    target: %s
+    triggers:
+      - { source: %s, target: "${%s}", start: execute }
+      - { source: %2$s, target: prod-a, when: 'alert.name == "Other"' }
+      - { source: %2$s, target: prod-a, when: 'alert.labels.team == "a"' }
+    steps:
+      - finish: { outcome: done, message: Looked. }
+    """
+        .formatted(kind, source, target);
+  }
+
+  private static String configuration(String source, String allowed) {
+    return """
+    runbooks: [runbooks]
+    shipped: [node-replace]
+    accounts:
+      prod: { id: "123456789012", regions: [eu-west-1] }
+      test: { id: "222222222222", regions: [eu-west-1] }
+    clusters:
+      prod-a: { account: prod, eks-name: shop, owner: "@sre" }
+      prod-b: { account: prod, eks-name: shop, region: us-east-1, owner: "@sre" }
+      shop: { account: test, owner: "@sre" }
+    people: { members: { a: {}, b: {}, c: {} }, groups: { "@sre": [a, b, c], "@platform-sre": [a] } }
+    systems: { services: { kind: service-files, folder: services } }
+    alerts:
+      in: { source: %s, tokens: [env:T], targets: [%s] }
+    """
+        .formatted(source, allowed);
   }
 }
