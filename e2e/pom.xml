@@ -75,6 +75,24 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- A test runs it as a program; its libraries must not come onto the class path. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>openapi-generator</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.openapitools:openapi-generator-cli:${openapi-generator.version}</artifact>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Workers of tests start quicker from it: Java archives no classes of folders. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -12,6 +12,7 @@ import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.ErrorText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.Optional;
  */
 public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTold> {
   private static final int LONGEST = 800;
+  private static final int MOST_LINES = 25;
 
   /** Slack's clock and ours. */
   private static final Duration SKEW = Duration.ofMinutes(5);
@@ -69,11 +71,16 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
     String kind =
         switch (notice.kind()) {
           case ALERT -> "notice.alert";
+          case SCHEDULE -> "notice.schedule";
+          case READINESS -> "notice.readiness";
           case FILE -> "notice.file";
         };
     String title =
         messages.text(
             kind, SlackText.line(notice.alert(), 200), SlackText.line(notice.runbook(), 100));
+    if (notice.kind() == Notice.Kind.READINESS) {
+      return report(title, notice);
+    }
     String reason =
         notice
             .error()
@@ -87,5 +94,19 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
             Block.Section.of(title),
             Block.Section.of(String.join("\n", why, next)),
             Block.Context.of(messages.text("notice.once"))));
+  }
+
+  private SlackMessage report(String title, Notice notice) {
+    List<Block> blocks = new ArrayList<>(List.of(Block.Section.of(title)));
+    notice
+        .why()
+        .lines()
+        .filter(line -> !line.isBlank())
+        .limit(MOST_LINES)
+        .forEach(line -> blocks.add(Block.Section.of(SlackText.line(line, 500))));
+    blocks.add(
+        Block.Context.of(
+            messages.text("notice.file.next", SlackText.code(notice.command(), LONGEST))));
+    return SlackMessage.of(title, blocks);
   }
 }

@@ -68,10 +68,13 @@ final class RunbookText {
                       1,
                       trigger.source()
                           + ": "
-                          + TerminalText.line(trigger.when().text())
+                          + TerminalText.line(
+                              trigger
+                                  .schedule()
+                                  .map(at -> at.cron() + " " + at.zone())
+                                  .orElse(trigger.when().text()))
                           + " → "
-                          + trigger.start().word()
-                          + (trigger.served() ? "" : "  " + texts.text("describe.unserved"))));
+                          + trigger.start().word()));
     }
     text.append('\n');
     head(texts.text("describe.steps"));

@@ -44,6 +44,14 @@ abstract class ServerCommand extends TerminalCommand {
   Output output = Output.text;
 
   final Api api() {
+    return api(base(), token());
+  }
+
+  final Api api(URI base, String token) {
+    return new Api(base, token, messages(), terminal().language());
+  }
+
+  final URI base() {
     String address =
         server != null ? server : terminal().variable("TASUKI_SERVER").orElse(DEFAULT_SERVER);
     try {
@@ -52,7 +60,7 @@ abstract class ServerCommand extends TerminalCommand {
           || !("http".equals(base.getScheme()) || "https".equals(base.getScheme()))) {
         throw new CliException(ExitCode.WRONG_USAGE, text("server.invalid", address));
       }
-      return new Api(base, token(), messages(), terminal().language());
+      return base;
     } catch (URISyntaxException e) {
       throw new CliException(ExitCode.WRONG_USAGE, text("server.invalid", address), e);
     }
@@ -102,7 +110,7 @@ abstract class ServerCommand extends TerminalCommand {
     return fromFile(file);
   }
 
-  private Path defaultFile() {
+  final Path defaultFile() {
     Path config =
         terminal()
             .variable("XDG_CONFIG_HOME")

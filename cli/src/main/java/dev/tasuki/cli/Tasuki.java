@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
       SetupCommand.class,
       DoctorCommand.class,
       TokenCommand.class,
+      LoginCommand.class,
       CheckCommand.class,
       TestCommand.class,
       FmtCommand.class,
@@ -87,6 +88,7 @@ import picocli.CommandLine.Spec;
       PauseCommand.class,
       ResumeCommand.class,
       FreezesCommand.class,
+      SchedulesCommand.class,
       CompletionCommand.class
     })
 public final class Tasuki implements Runnable {

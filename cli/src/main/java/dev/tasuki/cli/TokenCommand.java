@@ -1,5 +1,6 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.json.Json;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class TokenCommand extends CommandGroup {
         index = "0",
         paramLabel = "NAME",
         description =
-            "A person under people, or alert:NAME for the sender of an integration under alerts.")
+            "A person under people, api:NAME for a system under api.clients, or alert:NAME for the sender of an integration under alerts.")
     String name = "";
 
     @Option(
@@ -62,7 +63,8 @@ final class TokenCommand extends CommandGroup {
     @Override
     ExitCode execute() throws IOException {
       boolean alerts = name.startsWith(ALERT);
-      String plain = alerts ? name.substring(ALERT.length()) : name;
+      boolean client = name.startsWith(ApiSettings.CLIENT);
+      String plain = alerts || client ? name.substring(name.indexOf(':') + 1) : name;
       if (!NAME.matcher(plain).matches()) {
         throw new CliException(ExitCode.WRONG_USAGE, text("token.name", name));
       }
@@ -74,7 +76,10 @@ final class TokenCommand extends CommandGroup {
       new SecureRandom().nextBytes(random);
       String token = "tsk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
       // A tasuki.yml with errors is told before there is a token that nobody knows what to do with.
-      String lines = alerts ? integration(plain) : member(plain, token, until);
+      String lines =
+          alerts
+              ? integration(plain)
+              : client ? client(plain, token, until) : member(plain, token, until);
       hand(token);
       terminal().print(lines);
       return ExitCode.DONE;
@@ -108,6 +113,22 @@ final class TokenCommand extends CommandGroup {
       }
       SecretFile.write(file, token + "\n");
       terminal().print(text("token.written", file) + "\n\n");
+    }
+
+    private String client(String client, String token, LocalDate until) {
+      return """
+      %s
+
+      api:
+        clients:
+          %s:
+            tokens:
+              - { hash: "%s", expires: %s }
+            runbooks: [YOUR-RUNBOOK]
+            targets: [YOUR-CLUSTER]
+            modes: [diagnose, dry-run]
+      """
+          .formatted(text("token.client"), client, Json.digestOfText(token), until);
     }
 
     private String member(String member, String token, LocalDate until) {

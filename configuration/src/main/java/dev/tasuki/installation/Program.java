@@ -12,6 +12,8 @@ public enum Program {
   NAMESPACE_SETUP("starter", "dev.tasuki.starter.doctor.NamespaceSetupApplication"),
   /** Says what an alert would start. */
   ALERT_TRIAL("starter", "dev.tasuki.starter.alert.AlertTrialApplication"),
+  /** Says what a starter would do to the schedules in Temporal. */
+  SCHEDULE_PLAN("starter", "dev.tasuki.starter.schedule.SchedulePlanApplication"),
   /** Runs the tests of runbooks. */
   TRIALS("sandbox", "dev.tasuki.sandbox.trial.TrialApplication");
 

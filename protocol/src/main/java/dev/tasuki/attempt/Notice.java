@@ -23,6 +23,10 @@ public record Notice(
   public enum Kind {
     /** An alert fits a runbook, and nothing could be started for it. */
     ALERT,
+    /** A schedule cannot start its run. */
+    SCHEDULE,
+    /** The morning message: {@code why} is all of it, line by line, in the configured language. */
+    READINESS,
     /** A file of runbooks has errors, and is not loaded. */
     FILE
   }

@@ -32,7 +32,6 @@ public final class RunbookChecker {
           everywhere(new UndoKnown()),
           inRunbooks(new VerifyAfterDisruption()),
           inRunbooks(new TriggersFill()),
-          inRunbooks(new TriggersServed()),
           inRunbooks(new PremiseSaid()),
           everywhere(new TimeoutsSuffice()),
           inRunbooks(new DrainsCordoned()),

@@ -29,9 +29,4 @@ public record Trigger(
   public Trigger {
     with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
   }
-
-  /** Whether anything listens to its source, so that it can start something. */
-  public boolean served() {
-    return !source.equals("schedule");
-  }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.PhaseName;
+import dev.tasuki.definition.Schedule;
 import dev.tasuki.definition.TriggerStart;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +43,9 @@ final class Keywords {
   static final SortedMap<String, Risk> RISKS = of(Risk.values(), Risk::word);
 
   /** The source that no alert comes from. */
+  static final SortedMap<String, Schedule.Overlap> OVERLAPS =
+      of(Schedule.Overlap.values(), Schedule.Overlap::word);
+
   static final String SCHEDULE = "schedule";
 
   /** A queue only carries the alerts of others; CloudWatch's are carried by others. */

@@ -7,14 +7,19 @@ import dev.tasuki.definition.Schedule;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.type.DurationText;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Scalar;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/** Reads {@code cron} and {@code zone} of a trigger whose source is {@code schedule}. */
+/** Reads the keys of a trigger whose source is {@code schedule}. */
 final class ScheduleParser {
   private static final int LONGEST = 100;
+
+  /** Jitter and catch-up together stay within the day for which Temporal remembers a run. */
+  private static final Duration LATEST = Duration.ofHours(12);
 
   private final FileContext file;
 
@@ -25,8 +30,12 @@ final class ScheduleParser {
   Optional<Schedule> schedule(MappingReader reader, Optional<Scalar> source) {
     Optional<Scalar> cron = reader.scalar("cron");
     Optional<Scalar> zone = reader.scalar("zone");
+    Optional<Duration> jitter = bounded(reader, "jitter", Duration.ZERO);
+    Optional<Schedule.Overlap> overlap = reader.word("overlap", Keywords.OVERLAPS);
+    Optional<Duration> catchUp = bounded(reader, "catch-up", Duration.ofMinutes(1));
+    boolean paused = reader.bool("paused").orElse(false);
     if (source.filter(name -> name.text().equals(Keywords.SCHEDULE)).isEmpty()) {
-      for (String key : new String[] {"cron", "zone"}) {
+      for (String key : new String[] {"cron", "zone", "jitter", "overlap", "catch-up", "paused"}) {
         file.misplaced(
             reader, key, "\"%s\" goes with \"source: schedule\", not with an alert".formatted(key));
       }
@@ -36,7 +45,23 @@ final class ScheduleParser {
     missing(reader, "zone", "write the time zone that it is meant in: zone: Asia/Tokyo");
     cron.ifPresent(this::checkCron);
     zone.ifPresent(this::checkZone);
-    return cron.flatMap(fields -> zone.map(place -> new Schedule(fields.text(), place.text())));
+    return cron.flatMap(
+        fields ->
+            zone.map(
+                place ->
+                    new Schedule(fields.text(), place.text(), jitter, overlap, catchUp, paused)));
+  }
+
+  private Optional<Duration> bounded(MappingReader reader, String key, Duration least) {
+    Optional<Duration> time = reader.duration(key);
+    if (time.filter(one -> one.compareTo(least) < 0 || one.compareTo(LATEST) > 0).isPresent()) {
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          reader.keyPlace(key),
+          "%s is out of bounds".formatted(key),
+          "write a duration from %s to 12h".formatted(DurationText.write(least)));
+    }
+    return time;
   }
 
   private void missing(MappingReader reader, String key, String hint) {

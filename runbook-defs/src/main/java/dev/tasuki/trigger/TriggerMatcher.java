@@ -114,6 +114,18 @@ public final class TriggerMatcher {
     return new Found(matches, failures);
   }
 
+  /**
+   * What a schedule starts; empty where its {@code when} is false.
+   *
+   * @throws RunbookException where it reads an alert: there is none
+   */
+  public static Optional<Match> scheduled(RunbookDefinition runbook, Trigger trigger) {
+    Bindings bindings = Bindings.of(Map.of("alert", Map.of()));
+    return Expressions.test(trigger.when(), bindings)
+        ? Optional.of(match(runbook, trigger, new TreeMap<>(), bindings))
+        : Optional.empty();
+  }
+
   private static boolean holds(Trigger trigger, Bindings bindings) {
     try {
       return Expressions.test(trigger.when(), bindings);

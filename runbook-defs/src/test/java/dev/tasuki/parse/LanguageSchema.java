@@ -21,6 +21,7 @@ import dev.tasuki.definition.PhaseName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes {@code docs/runbook.schema.json}, by which editors complete and explain. */
 final class LanguageSchema {
@@ -164,16 +165,32 @@ final class LanguageSchema {
             "What starts it without a person.",
             List.of("source"),
             schema(
-                "source", word("Where it comes from.", Keywords.SOURCES),
-                "when", text("An expression over \"alert\"."),
-                "target", text("The name of the target, usually a template over \"alert\"."),
+                "source",
+                word("Where it comes from.", Keywords.SOURCES),
+                "when",
+                text("An expression over \"alert\"."),
+                "target",
+                text("The name of the target, usually a template over \"alert\"."),
                 "with",
-                    schema(
-                        "description", "Parameters; templates over \"alert\".", "type", "object"),
-                "cron", text("With source schedule: five fields, \"0 3 * * 1\"."),
-                "zone", text("With source schedule: its time zone, such as Asia/Tokyo."),
-                "otherwise", bool("Takes only the alerts that start no other runbook."),
-                "start", word("The most that it may start.", Keywords.STARTS.keySet())));
+                schema("description", "Parameters; templates over \"alert\".", "type", "object"),
+                "cron",
+                text("With source schedule: five fields, \"0 3 * * 1\"."),
+                "zone",
+                text("With source schedule: its time zone, such as Asia/Tokyo."),
+                "jitter",
+                text("With source schedule: a run begins up to so much later."),
+                "overlap",
+                word(
+                    "With source schedule: if the run before is still open.",
+                    Keywords.OVERLAPS.keySet()),
+                "catch-up",
+                text("With source schedule: how late a run may begin after an outage."),
+                "paused",
+                bool("With source schedule: it starts nothing."),
+                "otherwise",
+                bool("Takes only the alerts that start no other runbook."),
+                "start",
+                word("The most that it may start.", Keywords.STARTS.keySet())));
     Map<String, Object> schedule =
         schema("properties", schema("source", schema("const", Keywords.SCHEDULE)));
     trigger.put("if", schedule);
@@ -182,7 +199,11 @@ final class LanguageSchema {
         "else",
         schema(
             "not",
-            schema("anyOf", List.of(SchemaParts.required("cron"), SchemaParts.required("zone")))));
+            schema(
+                "anyOf",
+                Stream.of("cron", "zone", "jitter", "overlap", "catch-up", "paused")
+                    .map(SchemaParts::required)
+                    .toList())));
     return trigger;
   }
 }

@@ -19,6 +19,10 @@ triggers:
   - source: schedule
     cron: "0 3 * * 1-5"
     zone: Asia/Tokyo
+    jitter: 5m
+    overlap: wait
+    catch-up: 2h
+    paused: true
     target: prod-a
     with: { name: shop }
     start: propose

@@ -10,6 +10,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.health.OverviewGauges;
 import dev.tasuki.starter.health.Readiness;
 import dev.tasuki.starter.identity.Identities;
+import dev.tasuki.starter.identity.OidcLogins;
 import dev.tasuki.starter.run.Breakers;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.Decisions;
@@ -61,8 +62,13 @@ final class StarterBeans {
   }
 
   @Singleton
-  Identities identities(TasukiConfiguration configuration, Clock clock) {
-    return new Identities(configuration.people(), clock);
+  OidcLogins logins(TasukiConfiguration configuration, Signer signer, Clock clock) {
+    return new OidcLogins(configuration, signer, clock);
+  }
+
+  @Singleton
+  Identities identities(TasukiConfiguration configuration, OidcLogins logins, Clock clock) {
+    return new Identities(configuration, logins, clock);
   }
 
   @Singleton

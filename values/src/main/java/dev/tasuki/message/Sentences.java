@@ -52,6 +52,7 @@ public final class Sentences {
                 "awsactions",
                 "alerts",
                 "calls",
+                "callers",
                 "probes",
                 "accounts",
                 "requests",

@@ -192,6 +192,7 @@ public enum RunbookError {
   JOURNAL_UNREACHABLE(
       "TSK520", UNREACHABLE, "The journal cannot be written or read; changes wait for it."),
   JOURNAL_DAMAGED("TSK521", REFUSED, "The journal or an evidence bundle is not as it was written."),
+  ISSUER_UNREACHABLE("TSK530", UNREACHABLE, "The keys of an OpenID provider cannot be fetched."),
   ALERTS_DEFERRED("TSK540", UNREACHABLE, "Alerts cannot be taken now; send them again."),
   INTERNAL_ERROR("TSK901", INTERNAL, "A mistake of Tasuki itself.");
 

@@ -161,6 +161,7 @@ final class HandsFactory {
                     .map(secrets::find));
     engine.add(pager);
     engine.add(new AskForLock(client));
+    engine.add(new LackingRights(configuration, clusters, accounts));
     engine.add(new AskForReview(client));
     engine.add(new WhoCancelled(client));
     engine.add(new AskForSwitches(client));

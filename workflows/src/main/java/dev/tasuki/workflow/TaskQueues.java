@@ -7,6 +7,12 @@ public final class TaskQueues {
   /** Workflows, and all activities but those on places that name a pool of their own. */
   public static final String DEFAULT = "tasuki";
 
+  /**
+   * What only a starter can do, since it takes its key: schedules and call-backs. No pool has this
+   * name.
+   */
+  public static final String STARTER = "tasuki.starter";
+
   private TaskQueues() {}
 
   /** Where the workers of a pool take their activities from. */

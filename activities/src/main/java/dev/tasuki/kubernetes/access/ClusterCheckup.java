@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -92,6 +94,32 @@ public final class ClusterCheckup implements Checkup {
     } catch (KubernetesClientException e) {
       return List.of(unreached(address, e));
     }
+  }
+
+  /** What its identities may not do of these roles, or why it cannot be asked. */
+  public List<String> lacking(ClusterRoles needed) {
+    List<String> found = new ArrayList<>();
+    for (Identity identity :
+        cluster.change().isPresent()
+            ? List.of(Identity.READ, Identity.CHANGE)
+            : List.of(Identity.READ)) {
+      KubernetesClient client = clients.of(cluster.name(), identity);
+      SelfReview self = new SelfReview(client);
+      SortedSet<Right> rights = NeededRights.of(new TreeMap<>(Map.of("", needed)), identity).all();
+      try {
+        rights.removeAll(self.held(rights));
+        if (!rights.isEmpty()) {
+          found.add(
+              messages.text(
+                  "rights.lacking",
+                  user(self),
+                  rights.stream().map(Right::toString).collect(Collectors.joining(", "))));
+        }
+      } catch (KubernetesClientException e) {
+        return List.of(unreached(client.getMasterUrl().toString(), e).text());
+      }
+    }
+    return found;
   }
 
   private String user(SelfReview self) {

@@ -77,6 +77,11 @@ public final class KubernetesStandIn implements KubernetesCluster {
     reviews.allow(right);
   }
 
+  /** Whoever asks from now on is told that nobody has this right, such as {@code patch nodes}. */
+  public void forbid(String right) {
+    reviews.forbid(right);
+  }
+
   @Override
   public EffectLog effects() {
     return effects;

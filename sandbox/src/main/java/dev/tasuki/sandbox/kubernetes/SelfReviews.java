@@ -18,6 +18,11 @@ final class SelfReviews {
   private static final Set<String> STRONG = Set.of("escalate", "bind", "impersonate");
 
   private final Set<String> allowed = ConcurrentHashMap.newKeySet();
+  private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
+
+  void forbid(String right) {
+    forbidden.add(right);
+  }
 
   /** From now on everybody may do this, such as {@code escalate clusterroles}. */
   void allow(String right) {
@@ -44,8 +49,8 @@ final class SelfReviews {
   private ObjectNode may(ObjectNode review) {
     JsonNode asked = review.at("/spec/resourceAttributes");
     String verb = asked.path("verb").asText();
-    boolean may =
-        !STRONG.contains(verb) || allowed.contains(verb + " " + asked.path("resource").asText());
+    String right = verb + " " + asked.path("resource").asText();
+    boolean may = !forbidden.contains(right) && (!STRONG.contains(verb) || allowed.contains(right));
     review.withObject("/status").put("allowed", may);
     return review;
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -11,13 +12,21 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Lets nobody to {@code /api} whose bearer token is not a configured person's. */
+/** Lets nobody to {@code /api} whose bearer token is not that of a configured person or client. */
 @ServerFilter({"/api/**", "/openapi.yml"})
 public final class ApiAuthentication {
   static final String PERSON = "tasuki.person";
+
+  /** All that another system may ask for. A new route is closed to it. */
+  private static final Pattern OF_CLIENTS =
+      Pattern.compile(
+          "POST /api/v1/(runs|plans)|GET (/api/v1/(runbooks|runs(/[^/]+)?)|/openapi\\.yml)");
 
   private final Identities identities;
   private final Audit audit;
@@ -28,7 +37,11 @@ public final class ApiAuthentication {
   }
 
   @RequestFilter
+  @ExecuteOn(TaskExecutors.BLOCKING)
   void authenticate(MutableHttpRequest<?> request) {
+    if (request.getPath().equals(SessionRoutes.ISSUERS)) {
+      return;
+    }
     InetAddress peer = request.getRemoteAddress().getAddress();
     try {
       request.setAttribute(PERSON, person(request, peer));
@@ -52,7 +65,15 @@ public final class ApiAuthentication {
           "a bearer token came over plain HTTP from another machine; use HTTPS, and have this token"
               + " replaced, because others may have read it");
     }
-    return identities.byToken(token.get());
+    Person person = identities.byToken(token.get());
+    if (Allowances.isClient(person)
+        && !OF_CLIENTS.matcher(request.getMethodName() + " " + request.getPath()).matches()) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          "\"%s\" is a system, which only starts and views runs; this takes the token of a person"
+              .formatted(person.name()));
+    }
+    return person;
   }
 
   /** Whether nobody else on the way could read the request. */

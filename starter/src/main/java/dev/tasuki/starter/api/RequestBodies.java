@@ -9,6 +9,7 @@ import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.FreezeRequest;
 import dev.tasuki.api.ReviewRequest;
+import dev.tasuki.api.ScheduleRequest;
 import dev.tasuki.api.StartRequest;
 import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.api.TakeRequest;
@@ -79,6 +80,12 @@ final class RequestBodies {
     Fields fields = Fields.of(body, TakeRequest.class);
     return new TakeRequest(
         fields.required("key"), fields.text("reason").orElse(""), fields.clickId());
+  }
+
+  static ScheduleRequest schedule(byte[] body) {
+    Fields fields = Fields.of(body, ScheduleRequest.class);
+    return new ScheduleRequest(
+        fields.required("id"), fields.truth("paused"), fields.required("reason"));
   }
 
   static CloseRequest close(byte[] body) {

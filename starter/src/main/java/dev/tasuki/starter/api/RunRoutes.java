@@ -5,6 +5,7 @@ import dev.tasuki.api.RunSummary;
 import dev.tasuki.api.StartAnswer;
 import dev.tasuki.record.Answer;
 import dev.tasuki.run.ReviewView;
+import dev.tasuki.starter.client.ClientStarts;
 import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.RunFilter;
 import dev.tasuki.starter.run.RunIndex;
@@ -35,8 +36,10 @@ final class RunRoutes {
   private final Decisions decisions;
   private final Clock clock;
   private final RunViewers viewers;
+  private final ClientStarts starts;
 
-  RunRoutes(Runs runs, Decisions decisions, RunViewers viewers, Clock clock) {
+  RunRoutes(Runs runs, Decisions decisions, ClientStarts starts, RunViewers viewers, Clock clock) {
+    this.starts = starts;
     this.viewers = viewers;
     this.runs = runs;
     this.decisions = decisions;
@@ -73,7 +76,7 @@ final class RunRoutes {
   @Consumes(MediaType.ALL)
   HttpResponse<StartAnswer> start(HttpRequest<?> request, @Body byte[] body) {
     StartAnswer answer =
-        runs.start(
+        starts.start(
             ApiAuthentication.personOf(request),
             RequestBodies.start(body),
             request.getHeaders().findFirst("Idempotency-Key").filter(key -> !key.isBlank()));

@@ -1,5 +1,7 @@
 package dev.tasuki.starter.identity;
 
+import dev.tasuki.configuration.ApiSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Token;
@@ -9,33 +11,46 @@ import dev.tasuki.record.Person;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** The configured people, found by what they show. */
+/** The configured people and clients, found by what they show. */
 public final class Identities {
   private final People people;
   private final Clock clock;
+  private final OidcLogins logins;
+  private final List<Holder> holders = new ArrayList<>();
 
-  public Identities(People people, Clock clock) {
-    this.people = people;
+  public Identities(TasukiConfiguration configuration, OidcLogins logins, Clock clock) {
+    this.people = configuration.people();
+    this.logins = logins;
+    people.members().forEach((name, member) -> add(name, member.tokens()));
+    configuration
+        .api()
+        .clients()
+        .forEach((name, client) -> add(ApiSettings.CLIENT + name, client.tokens()));
     this.clock = clock;
   }
 
   /**
-   * The person that an API token belongs to. Every configured token is compared, so that the time
-   * tells nothing.
+   * The person or client of a configured token, an OIDC token or a session. It may wait for an
+   * OpenID provider. Every configured token is compared, so that the time tells nothing.
    *
    * @throws RunbookException {@code UNAUTHENTICATED} when the token is unknown or expired
    */
   public Person byToken(String shown) {
     Optional<Holder> found = Optional.empty();
-    for (Member member : people.members().values()) {
-      for (Token token : member.tokens()) {
-        if (SecretComparison.hasHash(shown, token.hash())) {
-          found = Optional.of(new Holder(member, token));
-        }
+    for (Holder one : holders) {
+      if (SecretComparison.hasHash(shown, one.token().hash())) {
+        found = Optional.of(one);
       }
     }
+    Optional<String> loggedIn = found.isPresent() ? Optional.empty() : logins.holder(shown);
+    if (loggedIn.isPresent()) {
+      return person(loggedIn.get());
+    }
+
     Holder holder =
         found.orElseThrow(
             () ->
@@ -48,12 +63,12 @@ public final class Identities {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,
           "the bearer token of \""
-              + holder.member().name()
+              + holder.name()
               + "\" expired on "
               + holder.token().expires()
               + "; have a new one configured");
     }
-    return person(holder.member());
+    return person(holder.name());
   }
 
   /** The person behind a Slack user id, such as {@code U012AB3CD}; empty if nobody is. */
@@ -61,14 +76,18 @@ public final class Identities {
     return people.members().values().stream()
         .filter(member -> member.slackUser().filter(user::equals).isPresent())
         .findFirst()
+        .map(Member::name)
         .map(this::person);
   }
 
-  private Person person(Member member) {
-    return new Person(
-        member.name(),
-        people.groupsOf(member.name(), LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)));
+  private void add(String name, List<Token> tokens) {
+    tokens.forEach(token -> holders.add(new Holder(name, token)));
   }
 
-  private record Holder(Member member, Token token) {}
+  private Person person(String name) {
+    return new Person(
+        name, people.groupsOf(name, LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)));
+  }
+
+  private record Holder(String name, Token token) {}
 }

@@ -41,7 +41,7 @@ public final class PlannedGates {
    *
    * @param requester who asks for the run, and therefore approves none of them
    */
-  List<Question> of(
+  public List<Question> of(
       PinnedRunbook runbook, Target place, String requester, Function<Template, String> shown) {
     List<Question> questions = new ArrayList<>();
     List<Spot> spots = Outline.of(runbook.definition()).spots();

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import com.google.common.base.Suppliers;
+import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.RunbooksCheckup;
 import dev.tasuki.definition.Parameter;
@@ -56,6 +57,7 @@ record RunbookSnapshot(
                 runbooks.put(
                     id,
                     new OfLibrary(
+                        () -> ClusterRoles.of(checked.calls()),
                         Suppliers.memoize(() -> checked.definition(language.getLanguage())),
                         Suppliers.memoize(() -> checked.pin(language.getLanguage())),
                         library.bundle())));
@@ -65,6 +67,7 @@ record RunbookSnapshot(
 
   /** Translated and pinned once: each alert asks every runbook. */
   private record OfLibrary(
+      Supplier<ClusterRoles> needed,
       Supplier<RunbookDefinition> translated,
       Supplier<PinnedRunbook> pinned,
       Optional<BundleOrigin> bundle)
@@ -77,6 +80,11 @@ record RunbookSnapshot(
     @Override
     public PinnedRunbook pin() {
       return pinned.get();
+    }
+
+    @Override
+    public ClusterRoles roles() {
+      return needed.get();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.TriggerStart;
 import dev.tasuki.library.BundleOrigin;
@@ -21,6 +22,11 @@ public interface StartableRunbook {
 
   /** The highest risk of its actions, as a word. */
   String risk();
+
+  /** The rights that it needs in a cluster. */
+  default ClusterRoles roles() {
+    return ClusterRoles.of(List.of());
+  }
 
   /**
    * Checked and complete parameters.

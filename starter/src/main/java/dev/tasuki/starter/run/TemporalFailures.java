@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What the Temporal client throws, as errors of ours. */
-final class TemporalFailures {
+public final class TemporalFailures {
   private static final Pattern REFUSAL = Pattern.compile("(TSK[0-9]{3}): (.*)", Pattern.DOTALL);
 
   private TemporalFailures() {}
 
   /** A failure of a call that needs no worker. */
-  static RunbookException ofServer(RuntimeException failure, String run) {
+  public static RunbookException ofServer(RuntimeException failure, String run) {
     return ofCall(failure, run)
         .orElseGet(
             () ->

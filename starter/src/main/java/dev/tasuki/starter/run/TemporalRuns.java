@@ -196,7 +196,7 @@ public final class TemporalRuns {
     }
   }
 
-  RunView view(String id) {
+  public RunView view(String id) {
     try {
       return client.newUntypedWorkflowStub(id).query(RunOperations.VIEW, RunView.class);
     } catch (RuntimeException e) {

@@ -10,6 +10,7 @@ security:
 paths:
   /api/v1/runbooks:
     get:
+      operationId: listRunbooks
       summary: The loaded runbooks
       parameters:
         - name: words
@@ -25,6 +26,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/plans:
     post:
+      operationId: planRun
       summary: What a start would do; nothing is started
       requestBody:
         required: true
@@ -40,6 +42,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs:
     get:
+      operationId: listRuns
       summary: Runs, the newest first, 100 a page
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/RunState" } }
@@ -63,11 +66,12 @@ paths:
               schema: { type: array, items: { $ref: "#/components/schemas/RunSummary" } }
         default: { $ref: "#/components/responses/Problem" }
     post:
+      operationId: startRun
       summary: Starts a run
       parameters:
         - name: Idempotency-Key
           in: header
-          description: The same key of the same person, runbook and target is the same run.
+          description: The same key of the same caller, runbook and target is the same run. A system that sends it with another mode or other parameters gets 422.
           schema: { type: string }
       requestBody:
         required: true
@@ -85,6 +89,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/Run"
     get:
+      operationId: getRun
       summary: One run
       responses:
         "200":
@@ -97,6 +102,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/Run"
     post:
+      operationId: decide
       summary: Answers an open gate
       requestBody:
         required: true
@@ -114,6 +120,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/Run"
     post:
+      operationId: answerForm
       summary: Answers an open form
       requestBody:
         required: true
@@ -131,6 +138,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/Run"
     get:
+      operationId: getReview
       summary: What was passed by break-glass, and whether another person has reviewed it
       responses:
         "200":
@@ -140,6 +148,7 @@ paths:
               schema: { type: object }
         default: { $ref: "#/components/responses/Problem" }
     post:
+      operationId: review
       summary: A second person's review of it
       requestBody:
         required: true
@@ -163,6 +172,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/Run"
     post:
+      operationId: command
       summary: Moves a held run on, or aborts a run
       requestBody:
         required: true
@@ -176,8 +186,69 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/schedules:
+    get:
+      operationId: listSchedules
+      summary: What the clock starts
+      responses:
+        "200":
+          description: Those whose runs the caller may view
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/ScheduleSummary" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: pauseSchedule
+      summary: Pauses or resumes a schedule
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ScheduleRequest" }
+      responses:
+        "200":
+          description: It is done
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Answer" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/readiness:
+    get:
+      operationId: getReadiness
+      summary: What would not work, as the last night found it
+      responses:
+        "200":
+          description: With the findings that the caller may view
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReadinessReport" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/issuers:
+    get:
+      operationId: listIssuers
+      summary: Where people log in
+      security: []
+      responses:
+        "200":
+          description: The OpenID providers that know people
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/LoginIssuer" } }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/sessions:
+    post:
+      operationId: beginSession
+      summary: Exchanges the bearer token, a person's OIDC token, for a session
+      responses:
+        "200":
+          description: A bearer token that expires
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SessionAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/locks:
     get:
+      operationId: listLocks
       summary: The locks that some run has or waits for, by key, at most 100
       responses:
         "200":
@@ -188,6 +259,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/locks/take:
     post:
+      operationId: takeLock
       summary: Takes a lock from a run that waits for people; the next one in the queue has it then
       requestBody:
         required: true
@@ -226,6 +298,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/switches:
     get:
+      operationId: getSwitches
       summary: What is paused
       responses:
         "200":
@@ -235,6 +308,7 @@ paths:
               schema: { $ref: "#/components/schemas/SwitchesAnswer" }
         default: { $ref: "#/components/responses/Problem" }
     post:
+      operationId: turnSwitch
       summary: Pauses or resumes a run, a target or everything
       requestBody:
         required: true
@@ -250,6 +324,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/freezes:
     post:
+      operationId: turnFreeze
       summary: Declares a freeze, or lifts one; they are shown with the switches
       requestBody:
         required: true
@@ -265,6 +340,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/breakers:
     get:
+      operationId: listBreakers
       summary: What alerts may not start now, by target and runbook
       responses:
         "200":
@@ -275,6 +351,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/breakers/close:
     post:
+      operationId: closeBreaker
       summary: Lets alerts start a runbook on a target again, counted anew
       requestBody:
         required: true
@@ -333,6 +410,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /openapi.yml:
     get:
+      operationId: getOpenApi
       summary: This page
       responses:
         "200":
@@ -346,7 +424,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Of a person in tasuki.yml; refused over plain HTTP from another machine.
+      description: A token of a person or client in tasuki.yml, an OIDC token, or a session; refused over plain HTTP from another machine.
     integration:
       type: http
       scheme: bearer
@@ -383,6 +461,7 @@ components:
           description: Between the question that was answered and the one that is open.
           items: { type: string }
     RunState:
+      type: string
       enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted]
     SwitchRequest:
       type: object
@@ -390,7 +469,7 @@ components:
       required: [action]
       description: Exactly one of run, target and everything.
       properties:
-        action: { enum: [pause, resume] }
+        action: { type: string, enum: [pause, resume] }
         run: { type: string, description: "Whole id, or the beginning of its last part." }
         target: { type: string, description: Name of a cluster or account. }
         everything: { type: boolean, default: false, description: The kill switch; two people resume it. }
@@ -401,7 +480,7 @@ components:
       additionalProperties: false
       required: [action, name]
       properties:
-        action: { enum: [declare, lift] }
+        action: { type: string, enum: [declare, lift] }
         name: { type: string, maxLength: 60 }
         targets: { type: array, items: { type: string } }
         environments: { type: array, items: { type: string }, description: "With targets both empty: everywhere." }
@@ -418,7 +497,7 @@ components:
           items:
             type: object
             properties:
-              scope: { enum: [run, target, everything] }
+              scope: { type: string, enum: [run, target, everything] }
               name: { type: string }
               by: { type: string }
               reason: { type: string }
@@ -458,7 +537,7 @@ components:
         started: { type: string, format: date-time }
         ended: { type: string, format: date-time }
         now: { type: string }
-        waitsFor: { enum: [people, lock, other], description: Left out where it does not wait. }
+        waitsFor: { type: string, enum: [people, lock, other], description: Left out where it does not wait. }
         lock: { type: string, description: Key of the lock that it waits for. }
     StartRequest:
       type: object
@@ -469,18 +548,20 @@ components:
         target:
           type: string
           description: May be left out where only one is configured.
-        parameters: { type: object }
-        mode: { enum: [diagnose, dry-run, execute], default: dry-run }
+        parameters: { type: object, additionalProperties: true }
+        mode: { type: string, enum: [diagnose, dry-run, execute], default: dry-run }
         reason: { type: string, maxLength: 1000 }
         definition: { type: string, description: Digest of the plan that was shown; another runbook is refused. }
+        incident: { type: string, maxLength: 100, description: That the run belongs to. }
+        drill: { type: boolean, default: false, description: Whether it is practice. }
     PlanAnswer:
       type: object
       properties:
         runbook: { type: string }
         title: { type: string }
         definitionDigest: { type: string }
-        target: { type: object }
-        parameters: { type: object }
+        target: { $ref: "#/components/schemas/Target" }
+        parameters: { type: object, additionalProperties: true }
         changes:
           type: array
           items:
@@ -509,6 +590,9 @@ components:
               gate: { type: string }
               undo: { type: string }
               noUndo: { type: string }
+              calls: { type: string }
+              locks: { type: array, items: { type: string } }
+              guards: { type: array, items: { type: string } }
         gates:
           type: array
           description: The questions that may be asked, and who may answer them.
@@ -525,6 +609,7 @@ components:
                 items: { type: array, items: { type: string } }
               people: { type: array, items: { type: string } }
               expires: { type: string, format: duration }
+              forms: { type: array, items: { type: string } }
               nobody: { type: string, description: Why nobody may pass it. }
         open:
           type: array
@@ -545,10 +630,191 @@ components:
       properties:
         temporal: { type: string }
         api: { type: string }
+    Target:
+      type: object
+      required: [name, kind, account, region, environment, owner]
+      properties:
+        name: { type: string }
+        kind: { type: string }
+        account: { type: string }
+        region: { type: string }
+        environment: { type: string }
+        owner: { type: string }
+        pool: { type: string }
+        id: { type: string }
+        eks: { type: string }
+    Person:
+      type: object
+      required: [name, groups]
+      properties:
+        name: { type: string }
+        groups: { type: array, items: { type: string } }
+    RunView:
+      type: object
+      required: [id, firstRunId, runbook, title, definitionDigest, target, requester, mode, reason, parameters, started, state, wrong, changes, now, questions, held, steps, notes, forms, locks, evidence, proposals, outputs, answers]
+      properties:
+        id: { type: string }
+        firstRunId: { type: string }
+        runbook: { type: string }
+        title: { type: string }
+        definitionDigest: { type: string }
+        target: { $ref: "#/components/schemas/Target" }
+        requester: { $ref: "#/components/schemas/Person" }
+        mode: { type: string }
+        reason: { type: string }
+        parameters: { type: object, additionalProperties: true }
+        alert: { type: object, additionalProperties: true }
+        started: { type: string, format: date-time }
+        ended: { type: string, format: date-time }
+        state: { $ref: "#/components/schemas/RunState" }
+        wrong: { type: string }
+        changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
+        now: { type: string }
+        questions: { type: array, items: { $ref: "#/components/schemas/RunQuestion" } }
+        held: { type: array, items: { $ref: "#/components/schemas/HeldStep" } }
+        steps: { type: array, items: { $ref: "#/components/schemas/RunStep" } }
+        notes: { type: array, items: { type: string } }
+        forms: { type: array, items: { type: object, additionalProperties: true } }
+        locks: { type: array, items: { type: object, additionalProperties: true } }
+        evidence: { type: array, items: { type: object, additionalProperties: true } }
+        proposals: { type: array, items: { type: object, additionalProperties: true } }
+        outputs: { type: object, additionalProperties: true }
+        bundle: { type: string }
+        answers: { type: array, items: { type: object, additionalProperties: true } }
+    RunChange:
+      type: object
+      required: [path, action, what, certain, undo, approvedBy, at]
+      properties:
+        path: { type: string }
+        action: { type: string }
+        what: { type: string }
+        certain: { type: boolean }
+        undo: { type: string }
+        approvedBy: { type: array, items: { type: string } }
+        at: { type: string, format: date-time }
+    RunQuestion:
+      type: object
+      required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded]
+      properties:
+        gate: { type: string }
+        revision: { type: integer }
+        digest: { type: string }
+        ask: { type: string }
+        risk: { type: string }
+        steps: { type: array, items: { type: object, additionalProperties: true } }
+        approvals: { type: array, items: { type: array, items: { type: string } } }
+        approved: { type: array, items: { type: string } }
+        differences: { type: array, items: { type: string } }
+        asked: { type: string, format: date-time }
+        expires: { type: string, format: date-time }
+        reminders: { type: integer }
+        escalated: { type: boolean }
+        confirm: { type: string }
+        asides: { type: array, items: { type: object, additionalProperties: true } }
+        excluded: { type: array, items: { type: object, additionalProperties: true } }
+    HeldStep:
+      type: object
+      required: [path, revision, why, code, unknown, ways, since, action, input, changeable, needed, proof]
+      properties:
+        path: { type: string }
+        revision: { type: integer }
+        why: { type: string }
+        code: { type: string }
+        unknown: { type: boolean }
+        ways: { type: array, items: { type: string } }
+        since: { type: string, format: date-time }
+        action: { type: string }
+        input: { type: object, additionalProperties: true }
+        changeable: { type: array, items: { type: string } }
+        needed: { type: array, items: { type: string } }
+        proof: { type: boolean }
+    RunStep:
+      type: object
+      required: [path, depth, kind, title, action, state, detail, attempts]
+      properties:
+        path: { type: string }
+        depth: { type: integer }
+        kind: { type: string }
+        title: { type: string }
+        action: { type: string }
+        state: { type: string }
+        detail: { type: string }
+        attempts: { type: integer }
+        started: { type: string, format: date-time }
+        ended: { type: string, format: date-time }
+    RunStateChange:
+      type: object
+      description: The body of a call-back, signed as Standard Webhooks says. The state is a RunState, or terminated.
+      required: [run, runbook, target, mode, state, sequence, at, ended, links]
+      properties:
+        run: { type: string }
+        runbook: { type: string }
+        target: { type: string }
+        mode: { type: string }
+        state: { type: string }
+        sequence: { type: integer }
+        at: { type: string, format: date-time }
+        ended: { type: boolean }
+        links: { $ref: "#/components/schemas/Links" }
+    ScheduleSummary:
+      type: object
+      required: [id, runbook, target, start, cron, zone, state, note, skipped, missed]
+      properties:
+        id: { type: string }
+        runbook: { type: string }
+        target: { type: string }
+        start: { type: string }
+        cron: { type: string }
+        zone: { type: string }
+        state: { type: string, enum: [active, paused, pending, refused] }
+        note: { type: string }
+        next: { type: string, format: date-time }
+        skipped: { type: integer }
+        missed: { type: integer }
+    ScheduleRequest:
+      type: object
+      required: [id, paused, reason]
+      properties:
+        id: { type: string }
+        paused: { type: boolean }
+        reason: { type: string }
+    ReadinessReport:
+      type: object
+      description: The numbers count pairs of runbook and target.
+      required: [night, planned, checked, tried, failing, findings]
+      properties:
+        night: { type: string, format: date-time }
+        planned: { type: integer }
+        checked: { type: integer }
+        tried: { type: integer }
+        failing: { type: integer }
+        findings: { type: array, items: { $ref: "#/components/schemas/Obstacle" } }
+    Obstacle:
+      type: object
+      required: [runbook, target, why]
+      properties:
+        runbook: { type: string }
+        target: { type: string }
+        why: { type: string }
+        run: { type: string }
+    LoginIssuer:
+      type: object
+      required: [name, url, clientId]
+      properties:
+        name: { type: string }
+        url: { type: string }
+        clientId: { type: string }
+    SessionAnswer:
+      type: object
+      required: [token, person, expires]
+      properties:
+        token: { type: string }
+        person: { type: string }
+        expires: { type: string, format: date-time }
     RunPage:
       type: object
       properties:
-        view: { type: object }
+        view: { $ref: "#/components/schemas/RunView" }
         links: { $ref: "#/components/schemas/Links" }
         yours:
           type: array
@@ -561,8 +827,8 @@ components:
       properties:
         gate: { type: string }
         revision: { type: integer, minimum: 1 }
-        digest: { type: string, description: Whole, or at least 8 hexadecimal digits of it. }
-        verdict: { enum: [approve, deny] }
+        digest: { type: string, description: "Whole, or at least 8 hexadecimal digits of it." }
+        verdict: { type: string, enum: [approve, deny] }
         reason: { type: string, maxLength: 1000 }
         confirmation: { type: string, maxLength: 255, description: "The name of the target, typed, where the question has confirm." }
         breakGlass: { type: boolean, default: false, description: "Passes the gate alone; needs a reason, and is reviewed by another person." }
@@ -574,7 +840,7 @@ components:
       properties:
         step: { type: string }
         revision: { type: integer, minimum: 1 }
-        fields: { type: object, description: "Name to value; text as it is typed is read as the field's type." }
+        fields: { type: object, additionalProperties: true, description: "Name to value; text as it is typed is read as the field's type." }
         ticked: { type: array, items: { type: integer, minimum: 1 }, description: "Numbers of the checklist's items that are done; all of them are needed." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     CommandRequest:
@@ -584,11 +850,11 @@ components:
       properties:
         step: { type: string, description: Empty only to abort the whole run. }
         revision: { type: integer, description: How often the step was held; 0 for the whole run. }
-        wayOn: { enum: [retry, skip, done, undo, abort, pass], description: "undo takes back what was done and ends the run as failed; abort ends it as aborted." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass], description: "undo takes back what was done and ends the run as failed; abort ends it as aborted." }
         undo: { type: boolean, default: false, description: Only for abort; takes back first what can be taken back. }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
-        fields: { type: object, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. Text as it is typed is read as the type." }
+        fields: { type: object, additionalProperties: true, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. Text as it is typed is read as the type." }
         proof: { type: string, maxLength: 300, description: "For done: where it can be seen, such as a ticket or a URL; needed unless nobody knew whether the step happened." }
     LockSummary:
       type: object
@@ -610,7 +876,7 @@ components:
       properties:
         target: { type: string }
         runbook: { type: string }
-        kind: { enum: [storm, loop], description: "After too many runs within an hour, or where the runbook seems to trigger itself." }
+        kind: { type: string, enum: [storm, loop], description: "After too many runs within an hour, or where the runbook seems to trigger itself." }
         opened: { type: string, format: date-time }
         until: { type: string, format: date-time, description: Left out where only a person closes it. }
         count: { type: integer, description: "How many runs led to it, within an hour or in a row." }
@@ -666,7 +932,7 @@ components:
             type: object
             properties:
               id: { type: string }
-              state: { enum: [started, joined, proposed] }
+              state: { type: string, enum: [started, joined, proposed] }
               ignored: { type: array, items: { type: string }, description: "Why values that the alert gives for optional parameters were not used; left out where all were." }
         heldBack:
           type: array
@@ -676,7 +942,7 @@ components:
             properties:
               runbook: { type: string }
               target: { type: string }
-              code: { enum: [TSK336, TSK337] }
+              code: { type: string, enum: [TSK336, TSK337] }
               message: { type: string }
               until: { type: string, format: date-time, description: Left out where only a person lets alerts start it again. }
               command: { type: string, description: By which a person starts it. }

@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 public final class DryRun {
   private static final String PREFIX = "dry run";
 
+  /** In the detail of a step, before why its gate could not have asked. */
+  public static final String UNPREPARED = PREFIX + ": the question could not be prepared: ";
+
   private final Run run;
 
   DryRun(Run run) {
@@ -112,10 +115,7 @@ public final class DryRun {
     shown(node);
     run.gate(node)
         .waiters
-        .forEach(
-            waiter ->
-                run.step(run.tree.node(waiter)).detail =
-                    PREFIX + ": the question could not be prepared: " + why);
+        .forEach(waiter -> run.step(run.tree.node(waiter)).detail = UNPREPARED + why);
   }
 
   /** How many changes were looked at, how well, and what could not be. */

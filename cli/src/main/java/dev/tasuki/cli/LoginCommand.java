@@ -1,0 +1,71 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.api.LoginIssuer;
+import dev.tasuki.api.SessionAnswer;
+import dev.tasuki.json.Json;
+import dev.tasuki.run.TerminalText;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tasuki login}. */
+@Command(
+    name = "login",
+    description = "Logs in at your OpenID provider, and keeps a session that expires.")
+final class LoginCommand extends ServerCommand {
+  @Option(
+      names = "--issuer",
+      paramLabel = "NAME",
+      description = "One of api.issuers; needed where people have several.")
+  Optional<String> issuer = Optional.empty();
+
+  @Override
+  ExitCode execute() throws IOException, InterruptedException {
+    Path file = (credentials != null ? credentials : defaultFile()).toAbsolutePath();
+    if (Files.exists(file) && !Files.readString(file).startsWith(SessionAnswer.PREFIX)) {
+      throw new CliException(ExitCode.NO, text("login.taken", file));
+    }
+    DeviceLogin login = new DeviceLogin(terminal(), messages());
+    URI starter = login.privateUrl(base().toString());
+    List<LoginIssuer> all = api(starter, "").list("issuers", LoginIssuer.class).value();
+    List<LoginIssuer> meant =
+        all.stream().filter(one -> issuer.map(one.name()::equals).orElse(true)).toList();
+    if (meant.size() != 1) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE,
+          text(
+              all.isEmpty() ? "login.none" : "login.which",
+              TerminalText.line(
+                  all.stream().map(LoginIssuer::name).collect(Collectors.joining(", ")))));
+    }
+    SessionAnswer session =
+        api(starter, login.idToken(meant.getFirst()))
+            .post("sessions", Map.of(), SessionAnswer.class)
+            .value();
+    SecretFile.folder(Objects.requireNonNull(file.getParent()));
+    Files.deleteIfExists(file);
+    SecretFile.write(file, session.token() + "\n");
+    terminal()
+        .print(
+            (output == Output.json
+                    ? Json.write(Map.of("person", session.person(), "expires", session.expires()))
+                    : text(
+                        "login.done",
+                        TerminalText.line(session.person()),
+                        time(session.expires()),
+                        file))
+                + "\n");
+    if (terminal().variable("TASUKI_TOKEN").isPresent()) {
+      terminal().complain(text("login.variable"));
+    }
+    return ExitCode.DONE;
+  }
+}

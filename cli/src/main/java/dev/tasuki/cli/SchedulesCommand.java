@@ -1,0 +1,125 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.api.ReadinessReport;
+import dev.tasuki.api.ScheduleRequest;
+import dev.tasuki.api.ScheduleSummary;
+import dev.tasuki.installation.Program;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.run.TerminalText;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tasuki schedules}. */
+@Command(
+    name = "schedules",
+    description = "What the clock starts, and when next.",
+    subcommands = {
+      SchedulesCommand.Plan.class,
+      SchedulesCommand.Pause.class,
+      SchedulesCommand.Resume.class,
+      SchedulesCommand.LastNight.class
+    })
+final class SchedulesCommand extends ServerCommand {
+  @Override
+  ExitCode execute() {
+    Api.Reply<List<ScheduleSummary>> reply = api().list("schedules", ScheduleSummary.class);
+    TextTable table = new TextTable(text("schedules.head").split("\\|", -1), terminal().color());
+    for (ScheduleSummary one : reply.value()) {
+      table.row(
+          TerminalText.line(one.id()),
+          TerminalText.line(one.start()),
+          TerminalText.line(one.cron() + " " + one.zone()),
+          one.next().map(this::time).orElse("-"),
+          Long.toString(one.skipped() + one.missed()),
+          text(
+              "schedules." + one.state().name().toLowerCase(Locale.ROOT),
+              TerminalText.line(Sentences.in(one.note(), terminal().language()))));
+    }
+    String shown = reply.value().isEmpty() ? text("schedules.none") + "\n" : table.text();
+    terminal().print(output == Output.json ? reply.json() + "\n" : shown);
+    return ExitCode.DONE;
+  }
+
+  @Command(
+      name = "plan",
+      description =
+          "What a starter with these runbooks and this tasuki.yml would make, change and remove in Temporal. Changes nothing.")
+  static final class Plan extends ConfiguredCommand {
+    @Override
+    ExitCode execute() {
+      var _ = configuration(file());
+      JavaRoom room = new JavaRoom(terminal(), messages());
+      return ApplicationCommand.exit(
+          room.await(room.work(Program.SCHEDULE_PLAN, "256m", List.of(file().toString()))));
+    }
+  }
+
+  /** An order about one schedule. */
+  abstract static class OfOne extends ServerCommand {
+    @Parameters(paramLabel = "SCHEDULE", description = "As tasuki schedules lists it.")
+    String id = "";
+
+    @Option(
+        names = "--reason",
+        required = true,
+        paramLabel = "TEXT",
+        description = "Why; it stands with the schedule.")
+    String reason = "";
+
+    final ExitCode send(boolean paused) {
+      return order(api(), "schedules", new ScheduleRequest(id, paused, reason));
+    }
+  }
+
+  @Command(name = "pause", description = "Keeps a schedule from starting runs.")
+  static final class Pause extends OfOne {
+    @Override
+    ExitCode execute() {
+      return send(true);
+    }
+  }
+
+  @Command(name = "resume", description = "Lets a schedule start runs again.")
+  static final class Resume extends OfOne {
+    @Override
+    ExitCode execute() {
+      return send(false);
+    }
+  }
+
+  @Command(name = "readiness", description = "What would not work, as the last night found it.")
+  static final class LastNight extends ServerCommand {
+    @Override
+    ExitCode execute() {
+      Api.Reply<ReadinessReport> reply = api().get("readiness", ReadinessReport.class);
+      ReadinessReport report = reply.value();
+      String shown =
+          Stream.concat(
+                  Stream.of(
+                      text(
+                          "readiness.head",
+                          time(report.night()),
+                          report.checked(),
+                          report.planned(),
+                          report.tried(),
+                          report.failing())),
+                  report.findings().stream()
+                      .map(
+                          one ->
+                              TerminalText.line(
+                                  one.run().orElse(one.runbook() + ":" + one.target())
+                                      + "  "
+                                      + one.why())))
+              .collect(Collectors.joining("\n"));
+      terminal().print((output == Output.json ? reply.json() : shown) + "\n");
+      return report.failing() == 0 && report.checked() >= report.planned()
+          ? ExitCode.DONE
+          : ExitCode.NO;
+    }
+  }
+}

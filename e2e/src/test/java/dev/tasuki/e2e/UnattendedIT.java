@@ -1,0 +1,395 @@
+package dev.tasuki.e2e;
+
+import static dev.tasuki.e2e.UnattendedSandbox.DEPLOYER;
+import static dev.tasuki.e2e.UnattendedSandbox.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.api.ReadinessReport;
+import dev.tasuki.api.RunStateChange;
+import dev.tasuki.api.ScheduleRequest;
+import dev.tasuki.api.ScheduleSummary.State;
+import dev.tasuki.api.StartAnswer;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Mode;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
+import dev.tasuki.trigger.CronFields;
+import dev.tasuki.trigger.ScheduleTimes;
+import io.temporal.client.schedules.Schedule;
+import io.temporal.client.schedules.ScheduleActionStartWorkflow;
+import io.temporal.client.schedules.ScheduleClient;
+import io.temporal.client.schedules.ScheduleHandle;
+import io.temporal.client.schedules.ScheduleOptions;
+import io.temporal.client.schedules.ScheduleUpdate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs that the clock and other systems start, on a real Temporal server. */
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class UnattendedIT {
+  private static final String PREFIX = "tasuki-schedule:";
+  private static final Duration JITTER = Duration.ofMinutes(5);
+
+  private final Path folder;
+  private final UnattendedSandbox here;
+  private final Sandbox sandbox;
+  private final DemoPerson taro;
+  private final DemoPerson jiro;
+  private final ScheduleClient writer;
+
+  UnattendedIT(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    this.folder = folder;
+    here = new UnattendedSandbox(folder);
+    sandbox = here.sandbox;
+    taro = sandbox.person("taro");
+    jiro = sandbox.person("jiro");
+    writer = ScheduleClient.newInstance(here.temporal);
+  }
+
+  @BeforeAll
+  void start() {
+    sandbox.startApplications();
+    here.awaitKept();
+  }
+
+  @AfterAll
+  void stop() {
+    here.close();
+  }
+
+  private static Map<String, Object> look(String key, Object value) {
+    return Map.of("runbook", "look", "target", "prod-a", key, value);
+  }
+
+  private List<String> ids() {
+    return writer.listSchedules().map(one -> one.getScheduleId()).toList();
+  }
+
+  private ScheduleHandle handle(String id) {
+    return writer.getHandle(PREFIX + id);
+  }
+
+  @Test
+  @Order(1)
+  void temporalWakesTheStarterForEveryDueTimeOfAYearAndItsTwoChangesOfTheClock() {
+    Instant from = Instant.now().plus(Duration.ofHours(1));
+    Instant to = from.plus(Duration.ofDays(364));
+    for (String zone : List.of("Europe/Berlin", "America/New_York", "Europe/Paris")) {
+      ScheduleTimes times = new ScheduleTimes(CronFields.of(here.in(zone).cron()), ZoneId.of(zone));
+      List<Instant> woken =
+          here.wakings(PREFIX + here.in(zone).id(), from, to.plus(JITTER))
+              .flatMap(at -> times.due(at, JITTER).stream())
+              .toList();
+      assertThat(
+              Stream.iterate(from, to::isAfter, at -> times.next(at).orElseThrow())
+                  .skip(1)
+                  .toList())
+          .hasSizeGreaterThan(55)
+          .filteredOn(at -> !woken.contains(at))
+          .as(zone)
+          .isEmpty();
+    }
+  }
+
+  @Test
+  @Order(2)
+  void whoWritesToTheNamespaceGetsOnlyTheRunThatIsDueAndThatOnce() {
+    String run = here.wake(here.in("Etc/UTC").id());
+    assertThat(here.view(run).parameters()).containsEntry("word", "due");
+    assertThat(here.view(run).mode()).isEqualTo(Mode.DIAGNOSE);
+    assertThat(here.view(run).alert().orElseThrow().proposed()).isTrue();
+    assertThat(here.wake(here.in("Etc/UTC").id())).isEqualTo(run);
+
+    assertThat(here.wake(here.in("GMT").id())).as("beyond its catch-up").isEmpty();
+    assertThat(here.wake("node-replace:prod-a:abcdef")).as("made up").isEmpty();
+    assertThat(here.wake(here.in("Zulu").id())).as("no rule lets it execute").isEmpty();
+    assertThat(await(() -> here.said("starts nothing"), all -> !all.isEmpty()))
+        .singleElement()
+        .asString()
+        .contains("policy.may");
+    handle(here.in("Etc/GMT").id()).unpause();
+    assertThat(here.wake(here.in("Etc/GMT").id())).as("paused in the runbook").isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void theMorningMessageNamesARightAGroupAndAQuota() {
+    ((KubernetesStandIn) sandbox.kubernetes()).forbid("patch nodes");
+    sandbox
+        .aws()
+        .play(
+            """
+        answers:
+          - operation: iam:SimulatePrincipalPolicy
+            answer: { EvaluationResults: [] }
+          - operation: autoscaling:DescribeAccountLimits
+            answer: { MaxNumberOfAutoScalingGroups: 200, NumberOfAutoScalingGroups: 200 }
+        """);
+    handle("readiness").trigger();
+    String message = await(() -> here.said("Readiness"), all -> !all.isEmpty()).getFirst();
+
+    assertThat(message)
+        .contains(
+            "aside (prod-a)",
+            "may not: patch nodes",
+            "runbooks (none)",
+            "nobody is in the group",
+            "All 200 groups",
+            "autoscaling:DescribeAccountLimits",
+            "renamed")
+        .doesNotContain("look (prod-a)");
+    var _ = here.wake("readiness");
+    assertThat(
+            await(
+                () -> here.runsOf("readiness:nightly"),
+                all -> all.stream().allMatch(run -> run.ended().isPresent())))
+        .extracting(run -> run.runbook() + " " + run.mode())
+        .containsExactlyInAnyOrder(
+            "aside dry-run", "ask-name dry-run", "grow dry-run", "look dry-run");
+    assertThat(here.said("Readiness")).hasSize(1);
+    assertThat(here.said("")).noneMatch(one -> one.contains("Add a group"));
+    assertThat(new Cli(sandbox, "hanako").say("schedules", "readiness"))
+        .contains("7 of 7", "node-replace:prod-a", "All 200 groups");
+    assertThat(Json.read(here.get("jiro", "readiness").body(), ReadinessReport.class).findings())
+        .isEmpty();
+  }
+
+  @Test
+  @Order(4)
+  void aGeneratedClientStartsARunOnceAndIsCalledBackForEachState() throws Exception {
+    String run =
+        GeneratedClient.run(
+                sandbox, Files.createDirectory(folder.resolve("client")), DEPLOYER, here.node(2))
+            .lines()
+            .toList()
+            .getLast();
+    List<RunStateChange> told =
+        await(() -> here.calledBack(run), all -> all.stream().anyMatch(RunStateChange::ended));
+    assertThat(told)
+        .extracting(RunStateChange::state)
+        .startsWith("running")
+        .endsWith("waiting", "running", "done");
+    assertThat(told)
+        .extracting(RunStateChange::sequence)
+        .isSorted()
+        .doesNotHaveDuplicates()
+        .endsWith(told.size());
+    assertThat(
+            sandbox
+                .kubernetes()
+                .node(here.node(2))
+                .orElseThrow()
+                .at("/spec/unschedulable")
+                .asBoolean())
+        .isTrue();
+  }
+
+  @Test
+  @Order(5)
+  void aClientGetsNothingBeyondItsEntry() {
+    Map<String, String> node = Map.of("node", here.node(3));
+    assertThat(
+            List.of(
+                here.post(
+                    DEPLOYER,
+                    "runs",
+                    Map.of("runbook", "node-replace", "target", "prod-a", "parameters", node)),
+                here.post(
+                    DEPLOYER, "runs", Map.of("runbook", "look", "target", sandbox.neighbourName())),
+                here.post(DEPLOYER, "runs", look("mode", "diagnose")),
+                here.post(
+                    DEPLOYER,
+                    "runs",
+                    look("parameters", Map.of("beside", sandbox.neighbourName()))),
+                here.post(
+                    DEPLOYER,
+                    "switches",
+                    Map.of("action", "pause", "everything", true, "reason", "mine")),
+                sandbox.api().get("/api/v1/locks", DEPLOYER)))
+        .extracting(StarterApi.Answer::status)
+        .containsOnly(403);
+    String beside =
+        Json.read(
+                here.post(
+                        taro, "runs", Map.of("runbook", "look", "target", sandbox.neighbourName()))
+                    .body(),
+                StartAnswer.class)
+            .id();
+    var _ = await(() -> here.runsOf("taro"), all -> !all.isEmpty());
+    assertThat(sandbox.api().get("/api/v1/runs", DEPLOYER).body())
+        .startsWith("[")
+        .doesNotContain(beside);
+    assertThat(sandbox.api().get("/api/v1/runs/" + beside, DEPLOYER).status()).isEqualTo(403);
+  }
+
+  @Test
+  @Order(6)
+  void theClockStartsARunThatAsksPeopleAndNoSecondOneBesideIt() {
+    assertThat(here.view(scheduledRun()).mode()).isEqualTo(Mode.EXECUTE);
+    handle(here.in("Asia/Tokyo").id()).trigger();
+    var _ = await(() -> here.in("Asia/Tokyo"), one -> one.skipped() > 0);
+    assertThat(here.runsOf("schedule:aside")).hasSize(1);
+  }
+
+  private String scheduledRun() {
+    String run = await(() -> here.runsOf("schedule:aside"), all -> !all.isEmpty()).getFirst().id();
+    return await(() -> here.view(run), view -> !view.questions().isEmpty()).id();
+  }
+
+  @Test
+  @Order(7)
+  void noListAndNoPageShowsARunToWhoMayNotViewIt() {
+    String run = scheduledRun();
+    String hash = run.substring(run.lastIndexOf(':') + 1);
+    Recovery.done(
+        here.post(taro, "switches", Map.of("action", "pause", "run", run, "reason", "later")));
+    for (String path : List.of("runs", "runs/" + hash, "locks", "switches", "schedules")) {
+      var _ = await(() -> here.get("hanako", path).body(), body -> body.contains("aside:prod-a"));
+      assertThat(here.get("jiro", path).body()).as(path).doesNotContain("aside");
+    }
+    assertThat(here.get("jiro", "schedules").body()).contains("look:prod-a");
+    Map<String, String> look = Map.of("runbook", "look", "target", "prod-a");
+    assertThat(here.post(taro, "plans", look).body()).contains(run);
+    assertThat(here.post(jiro, "plans", look).body())
+        .contains("definitionDigest")
+        .doesNotContain(run);
+    assertThat(
+            List.of(
+                here.get("jiro", "runs/" + run),
+                here.get("jiro", "runs/" + run + "/review"),
+                here.post(
+                    jiro,
+                    "runs/" + run + "/decisions",
+                    Map.of("gate", "cordon", "verdict", "approve"))))
+        .extracting(StarterApi.Answer::status)
+        .containsOnly(403);
+  }
+
+  @Test
+  @Order(8)
+  void aPersonLogsInAndPausesASchedule() {
+    List<String> as =
+        List.of(
+            "--server",
+            sandbox.starterUrl(),
+            "--credentials",
+            folder.resolve("home/credentials").toString());
+    Function<String, String> say =
+        line -> Cli.run(Stream.concat(Stream.of(line.split(" ", -1)), as.stream()).toList()).text();
+    assertThat(say.apply("login"))
+        .contains("WDJB-MJHT", "Logged in as hanako")
+        .doesNotContain("tss_");
+    String id = here.in("Etc/UTC").id();
+    assertThat(here.post(jiro, "schedules", new ScheduleRequest(id, true, "mine")).status())
+        .isEqualTo(403);
+    assertThat(say.apply("schedules pause " + id + " --reason moving")).contains("is paused");
+    assertThat(say.apply("schedules")).contains("paused: hanako: moving");
+    assertThat(here.wake(id)).isEmpty();
+    Recovery.done(here.post(taro, "schedules", new ScheduleRequest(id, false, "moved")));
+    assertThat(here.in("Etc/UTC").state()).isEqualTo(State.ACTIVE);
+  }
+
+  @Test
+  @Order(9)
+  void aNewBundleIsPlannedAndThenKeptAndEditsInTemporalArePutBack() throws IOException {
+    String changed = here.in("Europe/Berlin").id();
+    String removed = here.in("America/New_York").id();
+    handle(changed).pause("moving");
+    UnaryOperator<String> edit =
+        text ->
+            text.replace("30 2 * * *", "45 4 * * *")
+                .replace("word: either", "word: new")
+                .replace("@dba", "@dev");
+    Path next =
+        Files.writeString(
+            sandbox.configuration().resolveSibling("next.yml"),
+            Files.readString(sandbox.configuration())
+                .replace("in-force.bundle", here.pack("next", edit).getFileName().toString()));
+    Cli.Said plan = Cli.run(List.of("schedules", "plan", "--config", next.toString()));
+
+    assertThat(plan.text())
+        .contains(
+            "~ " + changed + " would be changed: cron",
+            "- " + removed,
+            "+ look:prod-a:",
+            "= readiness",
+            "04:45 +0",
+            "would start nothing");
+    assertThat(plan.code()).isEqualTo(1);
+    assertThat(here.in("America/New_York").state()).isEqualTo(State.ACTIVE);
+
+    Schedule forged = UnattendedSandbox.forged();
+    handle(here.in("GMT").id()).update(_ -> new ScheduleUpdate(forged));
+    var _ = writer.createSchedule("of-another-team", forged, ScheduleOptions.newBuilder().build());
+    var _ = await(this::ids, ids -> ids.contains("of-another-team"));
+    var _ = here.pack("in-force", edit);
+    assertThat(await(this::ids, ids -> !ids.contains(PREFIX + removed)))
+        .contains("of-another-team");
+    here.awaitKept();
+    assertThat(
+            handle(changed)
+                .describe()
+                .getInfo()
+                .getNextActionTimes()
+                .getFirst()
+                .atZone(ZoneId.of("Europe/Berlin"))
+                .getHour())
+        .isEqualTo(4);
+    assertThat(here.in("Europe/Berlin").note()).isEqualTo("moving");
+    assertThat(here.in("Etc/GMT").state()).isEqualTo(State.PAUSED);
+    assertThat(
+            ((ScheduleActionStartWorkflow)
+                    handle(here.in("GMT").id()).describe().getSchedule().getAction())
+                .getWorkflowType())
+        .isEqualTo("tasuki-schedule");
+  }
+
+  @Test
+  @Order(10)
+  void callBacksOutliveAReceiverThatIsAwayAndAKilledStarter() {
+    here.receiving.set(false);
+    DemoPerson byOidc =
+        new DemoPerson(
+            "",
+            "",
+            here.issuer.token(
+                here.issuer.claims(Instant.now()).subject("pipeline").claim("email", null)));
+    String run =
+        Json.read(
+                here.post(byOidc, "runs", Map.of("runbook", "look", "target", "prod-a")).body(),
+                StartAnswer.class)
+            .id();
+    String first =
+        await(() -> here.turnedAway, all -> all.size() > 1).getFirst().header("webhook-id");
+    sandbox.killStarter();
+    here.receiving.set(true);
+    sandbox.startStarter();
+    assertThat(await(() -> here.calledBack(run), all -> all.size() > 1))
+        .extracting(RunStateChange::state)
+        .containsExactly("running", "done");
+    assertThat(here.taken).anyMatch(one -> one.header("webhook-id").equals(first));
+  }
+}

@@ -1,0 +1,12 @@
+runbook: grow
+title: Add a group
+category: node
+owner: "@sre-oncall"
+target: account
+steps:
+  - id: limits
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAccountLimits }
+  - assert: steps.limits.numberOfAutoScalingGroups < steps.limits.maxNumberOfAutoScalingGroups
+    message: All ${steps.limits.maxNumberOfAutoScalingGroups} groups of the quota are in use.
+    on-failure: hold

@@ -1,0 +1,18 @@
+package dev.tasuki.attempt;
+
+import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.Target;
+import java.util.List;
+
+/** Asks a worker which rights a runbook lacks on a target. The starter signs it. */
+public record RightsRequest(Target target, PinnedRunbook runbook, ClusterRoles roles) {
+  public static final String ACTIVITY = "tasuki.rights";
+
+  /** The input of the activity. */
+  public record Sent(Signed<RightsRequest> signed) {}
+
+  /** One sentence for each identity that lacks something, or could not be asked. */
+  public record Lacking(List<String> sentences) {}
+}

@@ -1,0 +1,118 @@
+package dev.tasuki.starter;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.client.CallbackWorkflow;
+import dev.tasuki.starter.client.Callbacks;
+import dev.tasuki.starter.readiness.NightOfChecks;
+import dev.tasuki.starter.readiness.ReadinessChecks;
+import dev.tasuki.starter.schedule.DueRuns;
+import dev.tasuki.starter.schedule.ScheduleKeeper;
+import dev.tasuki.starter.schedule.ScheduleWorkflow;
+import dev.tasuki.workflow.TaskQueues;
+import io.grpc.StatusRuntimeException;
+import io.micronaut.context.annotation.Context;
+import io.temporal.client.WorkflowClient;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
+import io.temporal.worker.WorkerOptions;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Provider;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the starter does unasked: it keeps the schedules, and works on them and on call-backs once
+ * there are any.
+ */
+@Context
+final class StarterWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(StarterWorker.class);
+  private static final Duration ROUND = Duration.ofSeconds(10);
+  private static final int CACHED_WORKFLOWS = 50;
+
+  private final ScheduledExecutorService rounds =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("tasuki-schedules").daemon().factory());
+  private final boolean callsBack;
+  private final ScheduleKeeper keeper;
+  private final Supplier<WorkerFactory> factory;
+  private volatile Optional<WorkerFactory> workers = Optional.empty();
+
+  StarterWorker(
+      TasukiConfiguration configuration,
+      WorkflowClient client,
+      HistoryProtection protection,
+      ScheduleKeeper keeper,
+      Provider<DueRuns> due,
+      Provider<ReadinessChecks> checks,
+      Provider<Callbacks> callbacks) {
+    this.callsBack =
+        configuration.api().clients().values().stream().anyMatch(one -> one.callback().isPresent());
+    this.keeper = keeper;
+    this.factory = () -> factory(client, protection, due.get(), checks.get(), callbacks.get());
+  }
+
+  private static WorkerFactory factory(
+      WorkflowClient client, HistoryProtection protection, Object... steps) {
+    WorkerFactory factory =
+        WorkerFactory.newInstance(
+            client,
+            WorkerFactoryOptions.newBuilder()
+                .setWorkerInterceptors(protection.workerInterceptors())
+                .setWorkflowCacheSize(CACHED_WORKFLOWS)
+                .setUsingVirtualWorkflowThreads(true)
+                .build());
+    Worker worker =
+        factory.newWorker(
+            TaskQueues.STARTER,
+            WorkerOptions.newBuilder()
+                .setUsingVirtualThreads(true)
+                .setDefaultDeadlockDetectionTimeout(ROUND.toMillis())
+                .build());
+    worker.registerWorkflowImplementationTypes(
+        ScheduleWorkflow.Waking.class, NightOfChecks.class, CallbackWorkflow.Following.class);
+    worker.registerActivitiesImplementations(steps);
+    return factory;
+  }
+
+  @PostConstruct
+  void begin() {
+    var _ = rounds.scheduleWithFixedDelay(this::round, 0, ROUND.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void round() {
+    try {
+      if (callsBack) {
+        poll();
+      }
+      keeper.keep(this::poll);
+    } catch (RunbookException | StatusRuntimeException e) {
+      LOG.info("schedules and call-backs wait for Temporal: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("schedules cannot be kept, by a mistake of Tasuki", e);
+    }
+  }
+
+  /** Starting a factory that runs does nothing. */
+  private void poll() {
+    WorkerFactory made = workers.orElseGet(factory);
+    workers = Optional.of(made);
+    made.start();
+  }
+
+  @PreDestroy
+  void close() {
+    rounds.shutdownNow();
+    workers.ifPresent(WorkerFactory::shutdownNow);
+  }
+}

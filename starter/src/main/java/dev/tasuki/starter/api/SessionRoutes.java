@@ -1,0 +1,62 @@
+package dev.tasuki.starter.api;
+
+import dev.tasuki.api.LoginIssuer;
+import dev.tasuki.api.SessionAnswer;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.starter.identity.OidcLogins;
+import dev.tasuki.starter.identity.SecretComparison;
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** Logging in, over HTTP. */
+@Controller
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class SessionRoutes {
+  /** The one route that takes no token. */
+  static final String ISSUERS = "/api/v1/issuers";
+
+  private final OidcLogins logins;
+  private final Journal journal;
+  private final Clock clock;
+
+  SessionRoutes(OidcLogins logins, Journal journal, Clock clock) {
+    this.logins = logins;
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  @Get(ISSUERS)
+  List<LoginIssuer> issuers() {
+    return logins.issuers();
+  }
+
+  @Post("/api/v1/sessions")
+  @Consumes(MediaType.ALL)
+  HttpResponse<SessionAnswer> begin(HttpRequest<?> request) {
+    SessionAnswer session =
+        logins.begin(
+            SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))
+                .orElseThrow());
+    var _ =
+        journal.report(
+            JournalEntry.of(
+                "session",
+                clock.instant(),
+                session.person(),
+                "login",
+                Map.of("expires", session.expires().toString())));
+    return HttpResponse.ok(session).header(HttpHeaders.CACHE_CONTROL, "no-store");
+  }
+}

@@ -1,0 +1,150 @@
+package dev.tasuki.starter.client;
+
+import dev.tasuki.api.RunStateChange;
+import dev.tasuki.configuration.ApiSettings;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.StartRecord;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.background.StarterTasks;
+import dev.tasuki.starter.run.RunTimeline;
+import dev.tasuki.starter.run.Runs;
+import io.temporal.activity.Activity;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Posts the states of a run. Who gets them follows from the run's signed start and from tasuki.yml.
+ */
+@Singleton
+public final class Callbacks implements CallbackWorkflow.Steps {
+  private static final Duration ANSWER = Duration.ofSeconds(10);
+  private static final Duration GIVE_UP = Duration.ofDays(1);
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER).build();
+  private final ApiSettings api;
+  private final RunTimeline timeline;
+  private final Runs runs;
+  private final Secrets secrets;
+  private final Audit audit;
+  private final Clock clock;
+
+  Callbacks(
+      TasukiConfiguration configuration,
+      RunTimeline timeline,
+      Runs runs,
+      Secrets secrets,
+      Audit audit,
+      Clock clock) {
+    this.api = configuration.api();
+    this.timeline = timeline;
+    this.runs = runs;
+    this.secrets = secrets;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  @Override
+  public CallbackProgress next(CallbackProgress at) {
+    try {
+      RunTimeline.Since since = timeline.since(at.run(), at.read());
+      Optional<RunTimeline.Entered> news = since.states().stream().filter(at::isNews).findFirst();
+      if (news.isPresent()) {
+        return tell(at, news.get());
+      }
+      // Not at the first attempt: the history of a busy run would be read without a pause.
+      if (since.next().equals(at.read())
+          || Activity.getExecutionContext().getInfo().getAttempt() == 1) {
+        throw StarterTasks.notYet();
+      }
+      return new CallbackProgress(at.run(), since.next(), at.told(), at.last(), false);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.RUN_UNKNOWN && e.error() != RunbookError.SIGNATURE_REFUSED) {
+        throw e;
+      }
+      audit.refused("callback", "temporal", at.run(), e);
+      return new CallbackProgress(at.run(), at.read(), at.told(), at.last(), true);
+    }
+  }
+
+  private CallbackProgress tell(CallbackProgress at, RunTimeline.Entered state) {
+    StartRecord start = timeline.start(at.run());
+    Optional<ApiSettings.Callback> to =
+        api.client(start.requester().name()).flatMap(ApiSettings.Client::callback);
+    RunStateChange change =
+        new RunStateChange(
+            at.run(),
+            at.run().split(":", -1)[0],
+            start.target().name(),
+            start.mode().word(),
+            state.state(),
+            at.told() + 1,
+            state.at(),
+            state.ended(),
+            runs.links(at.run()));
+    String id = state.position().execution() + "-" + state.position().event();
+    Optional<String> failure = to.flatMap(callback -> post(callback, id, Json.write(change)));
+    if (failure.isPresent()) {
+      RunbookException why =
+          new RunbookException(
+              RunbookError.CONFIGURATION_INVALID,
+              "the call-back of \"%s\" was not taken (%s)"
+                  .formatted(start.requester().name(), failure.get()));
+      if (clock.instant().isBefore(state.at().plus(GIVE_UP))) {
+        throw why;
+      }
+      audit.refused("callback", start.requester().name(), at.run(), why);
+    }
+    return new CallbackProgress(
+        at.run(),
+        state.position(),
+        change.sequence(),
+        Optional.of(state),
+        state.ended() || to.isEmpty());
+  }
+
+  /** Why it was not taken. The address is not named, since it may hold a secret. */
+  private Optional<String> post(ApiSettings.Callback to, String id, String body) {
+    long now = clock.instant().getEpochSecond();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(to.url()))
+            .timeout(ANSWER)
+            .header("Content-Type", "application/json")
+            .header("webhook-id", id)
+            .header("webhook-timestamp", Long.toString(now))
+            .header(
+                "webhook-signature",
+                to.secrets().stream()
+                    .map(secret -> CallbackSignature.of(secrets.find(secret), id, now, body))
+                    .collect(Collectors.joining(" ")))
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    try {
+      HttpResponse<InputStream> answer =
+          http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+      // Unread: it may have no end.
+      answer.body().close();
+      return answer.statusCode() / 100 == 2
+          ? Optional.empty()
+          : Optional.of("HTTP " + answer.statusCode());
+    } catch (IOException e) {
+      return Optional.of(e.getClass().getSimpleName());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the starter is being stopped", e);
+    }
+  }
+}

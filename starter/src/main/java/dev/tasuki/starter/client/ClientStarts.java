@@ -1,0 +1,118 @@
+package dev.tasuki.starter.client;
+
+import dev.tasuki.api.StartAnswer;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.configuration.ApiSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.definition.ParameterType;
+import dev.tasuki.json.Json;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.StartRecord;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.background.StarterTasks;
+import dev.tasuki.starter.run.RunTimeline;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.StartableRunbook;
+import io.temporal.client.WorkflowClient;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Starts by the API, with what holds in addition when another system asks. */
+@Singleton
+public final class ClientStarts {
+  private final ApiSettings api;
+  private final Runbooks runbooks;
+  private final Runs runs;
+  private final RunTimeline timeline;
+  private final Allowances allowances;
+  private final WorkflowClient temporal;
+  private final Audit audit;
+
+  ClientStarts(
+      TasukiConfiguration configuration,
+      Runbooks runbooks,
+      Runs runs,
+      RunTimeline timeline,
+      Allowances allowances,
+      WorkflowClient temporal,
+      Audit audit) {
+    this.api = configuration.api();
+    this.runbooks = runbooks;
+    this.runs = runs;
+    this.timeline = timeline;
+    this.allowances = allowances;
+    this.temporal = temporal;
+    this.audit = audit;
+  }
+
+  /**
+   * As {@link Runs#start(Person, StartRequest, Optional)}. Call-backs are in Temporal when it
+   * returns.
+   */
+  public StartAnswer start(Person caller, StartRequest request, Optional<String> key) {
+    Optional<ApiSettings.Client> client = api.client(caller.name());
+    if (client.isEmpty() || !client.get().runbooks().contains(request.runbook())) {
+      return runs.start(caller, request, key);
+    }
+    audited(caller, request, () -> checkNamedTargets(caller, request));
+    StartAnswer answer = runs.start(caller, request, key);
+    if (answer.joined()) {
+      audited(caller, request, () -> checkSame(request, answer.id()));
+    }
+    if (client.get().callback().isPresent()) {
+      RunTimeline.Position first = timeline.beginning(answer.id());
+      StarterTasks.startOnce(
+          temporal,
+          CallbackWorkflow.TYPE,
+          CallbackWorkflow.TYPE + ":" + first.execution(),
+          new CallbackProgress(answer.id(), first, 0, Optional.empty(), false));
+    }
+    return answer;
+  }
+
+  /** A parameter must not lead a step to a place that the client may not name. */
+  private void checkNamedTargets(Person caller, StartRequest request) {
+    StartableRunbook runbook = runbooks.get(request.runbook());
+    SortedMap<String, Object> values = runbook.parameters(request.parameters());
+    runbook.definition().parameters().stream()
+        .filter(
+            one ->
+                Set.of(ParameterType.CLUSTER, ParameterType.ACCOUNT)
+                    .contains(one.of().orElse(one.type())))
+        .flatMap(one -> Stream.ofNullable(values.get(one.name())))
+        .flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.of(value))
+        .forEach(name -> allowances.checkTarget(caller, name.toString()));
+  }
+
+  /** Else a system would take an earlier dry run for the change that it asks for now. */
+  private void checkSame(StartRequest request, String run) {
+    StartRecord first = timeline.start(run);
+    SortedMap<String, Object> values =
+        runbooks.get(request.runbook()).parameters(request.parameters());
+    if (!first.mode().word().equals(request.mode().orElse(Mode.DRY_RUN.word()))
+        || !Json.write(first.parameters()).equals(Json.write(values))) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          "this Idempotency-Key has started \"%s\" with another mode or other parameters; send a new key for a new run"
+              .formatted(run));
+    }
+  }
+
+  private void audited(Person caller, StartRequest request, Runnable check) {
+    try {
+      check.run();
+    } catch (RunbookException e) {
+      audit.refused("start", caller.name(), request.runbook(), e);
+      throw e;
+    }
+  }
+}

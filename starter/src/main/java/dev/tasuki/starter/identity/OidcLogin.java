@@ -1,0 +1,38 @@
+package dev.tasuki.starter.identity;
+
+import com.google.common.base.Ascii;
+import dev.tasuki.configuration.ApiSettings;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Who a provider said that somebody is, and when. A session holds this and no name, so that each
+ * request is judged by the configuration of that moment.
+ *
+ * @param issuer its URL
+ * @param mail only one that the provider has verified
+ */
+record OidcLogin(
+    String issuer, String audience, String subject, Optional<String> mail, Instant at) {
+  /** The names of the members that it stands for. */
+  Stream<String> members(ApiSettings api, People people) {
+    return api.issuers().values().stream()
+        .filter(one -> one.url().equals(issuer) && one.audience().equals(audience))
+        .flatMap(one -> people.members().values().stream().filter(member -> is(member, one)))
+        .map(Member::name)
+        .distinct();
+  }
+
+  private boolean is(Member member, ApiSettings.Issuer by) {
+    if (by.subjects().containsKey(member.name())) {
+      return subject.equals(by.subjects().get(member.name()));
+    }
+    // Not equalsIgnoreCase, to which some letters of other alphabets are the same as ours.
+    return by.byMail()
+        && mail.isPresent()
+        && member.contact().mail().map(Ascii::toLowerCase).equals(mail.map(Ascii::toLowerCase));
+  }
+}

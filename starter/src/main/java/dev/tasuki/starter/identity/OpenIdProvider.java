@@ -1,0 +1,162 @@
+package dev.tasuki.starter.identity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.Resource;
+import com.nimbusds.jose.util.ResourceRetriever;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import dev.tasuki.configuration.ApiSettings.Issuer;
+import dev.tasuki.configuration.PrivateUrls;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.text.Bounded;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Date;
+import java.util.Set;
+
+/**
+ * Checks the tokens of one OpenID provider. Its keys are fetched from configured addresses only.
+ */
+final class OpenIdProvider {
+  private static final int TIMEOUT_MILLIS = 4_000;
+  private static final int LARGEST_BYTES = 256 * 1024;
+  private static final Duration SKEW = Duration.ofMinutes(1);
+
+  /** So long the last keys count while the provider is away. */
+  private static final Duration OUTAGE = Duration.ofHours(1);
+
+  private static final Set<JWSAlgorithm> ALGORITHMS =
+      Set.of(
+          JWSAlgorithm.RS256,
+          JWSAlgorithm.RS384,
+          JWSAlgorithm.RS512,
+          JWSAlgorithm.PS256,
+          JWSAlgorithm.ES256,
+          JWSAlgorithm.ES384);
+
+  private final Issuer issuer;
+  private final Clock clock;
+  private final ResourceRetriever http =
+      new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, LARGEST_BYTES);
+  private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
+
+  OpenIdProvider(Issuer issuer, Clock clock) {
+    this.issuer = issuer;
+    this.clock = clock;
+    // Cached for five minutes. An unknown key is looked for at once, at most twice in 30 s.
+    processor.setJWSKeySelector(
+        new JWSVerificationKeySelector<>(
+            ALGORITHMS,
+            JWKSourceBuilder.<SecurityContext>create(firstAddress(), this::keys)
+                .refreshAheadCache(false)
+                .outageTolerant(OUTAGE.toMillis())
+                .build()));
+    processor.setJWSTypeVerifier(
+        new DefaultJOSEObjectTypeVerifier<>(
+            JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+    processor.setJWTClaimsSetVerifier(
+        new DefaultJWTClaimsVerifier<>(
+            issuer.audience(), new JWTClaimsSet.Builder().issuer(issuer.url()).build(), Set.of()) {
+          @Override
+          protected Date currentTime() {
+            return Date.from(clock.instant());
+          }
+        });
+  }
+
+  Issuer issuer() {
+    return issuer;
+  }
+
+  /** Whether claims that nobody has checked say that they are of this provider. */
+  boolean isNamedIn(JWTClaimsSet claims) {
+    return issuer.url().equals(claims.getIssuer())
+        && claims.getAudience().contains(issuer.audience());
+  }
+
+  /**
+   * The claims of a token that is valid now.
+   *
+   * @throws RunbookException {@code UNAUTHENTICATED}, {@code ISSUER_UNREACHABLE}
+   */
+  JWTClaimsSet verified(SignedJWT token, Duration oldest) {
+    JWTClaimsSet claims;
+    try {
+      claims = processor.process(token, null);
+    } catch (KeySourceException e) {
+      throw new RunbookException(
+          RunbookError.ISSUER_UNREACHABLE,
+          "the keys of the issuer \"%s\" cannot be fetched now (%s); try again, or use a configured token"
+              .formatted(issuer.name(), Bounded.line(String.valueOf(e.getMessage()), 200)),
+          e);
+    } catch (BadJOSEException | JOSEException e) {
+      throw refused(Bounded.line(String.valueOf(e.getMessage()), 200));
+    }
+    if (claims.getSubject() == null
+        || claims.getIssueTime() == null
+        || claims.getExpirationTime() == null) {
+      throw refused("it lacks sub, iat or exp");
+    }
+    Duration age = Duration.between(claims.getIssueTime().toInstant(), clock.instant());
+    if (age.compareTo(oldest) >= 0 || age.plus(SKEW).isNegative()) {
+      throw refused("it was not issued within the time of api.session");
+    }
+    return claims;
+  }
+
+  static RunbookException refused(String why) {
+    return new RunbookException(
+        RunbookError.UNAUTHENTICATED, "the OIDC token is refused: %s".formatted(why));
+  }
+
+  private URL firstAddress() {
+    try {
+      return URI.create(
+              issuer
+                  .keys()
+                  .orElseGet(
+                      () ->
+                          issuer.url().replaceFirst("/$", "")
+                              + "/.well-known/openid-configuration"))
+          .toURL();
+    } catch (MalformedURLException e) {
+      throw new IllegalStateException("the configuration lets only URLs through", e);
+    }
+  }
+
+  private Resource keys(URL first) throws IOException {
+    Resource answer = http.retrieveResource(first);
+    if (issuer.keys().isPresent()) {
+      return answer;
+    }
+    JsonNode discovery = Json.mapper().readTree(answer.getContent());
+    try {
+      URI keys = new URI(discovery.path("jwks_uri").asText());
+      if (!discovery.path("issuer").asText().equals(issuer.url()) || !PrivateUrls.isPrivate(keys)) {
+        throw new IOException("its discovery names another issuer, or keys without https");
+      }
+      return http.retrieveResource(keys.toURL());
+    } catch (URISyntaxException e) {
+      throw new IOException("jwks_uri: " + e.getReason(), e);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.tasuki.starter.readiness;
+
+import dev.tasuki.api.ReadinessReport;
+import dev.tasuki.api.ReadinessReport.Obstacle;
+import dev.tasuki.attempt.RightsRequest;
+import dev.tasuki.interpreter.context.DryRun;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.run.RunView;
+import dev.tasuki.starter.text.Bounded;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Findings and the morning message, in words. */
+record ReadinessText(Messages texts) {
+  private static final int MOST_LINES = 20;
+
+  List<String> ofRights(Optional<RightsRequest.Lacking> said) {
+    return said.map(RightsRequest.Lacking::sentences)
+        .orElseGet(() -> List.of(texts.text("rights.unanswered")));
+  }
+
+  /** What went wrong in a run that has got as far as it can. */
+  Optional<String> ofRun(RunView view) {
+    if (!view.held().isEmpty()) {
+      return Optional.of(atStep(view.held().getFirst().path(), view.held().getFirst().why()));
+    }
+    if (view.state().ended() && !view.state().good()) {
+      return Optional.of(
+          Sentences.wrong(view.wrong().isEmpty() ? view.now() : view.wrong(), texts.language()));
+    }
+    // A dry run goes on after this, and a real one would not.
+    return view.steps().stream()
+        .filter(step -> step.detail().contains(DryRun.UNPREPARED))
+        .findFirst()
+        .map(step -> atStep(step.path(), step.detail()));
+  }
+
+  private String atStep(String path, String what) {
+    return path + ": " + Sentences.in(what, texts.language());
+  }
+
+  String late(RunView view) {
+    return texts.text("run.late", Sentences.in(view.now(), texts.language()));
+  }
+
+  /** One line for each reason, with all that it hinders. */
+  String morning(ReadinessReport report) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        texts.text(
+            report.failing() == 0 ? "morning.good" : "morning.bad",
+            report.checked(),
+            report.tried(),
+            report.failing()));
+    if (report.checked() < report.planned()) {
+      lines.add(texts.text("morning.unchecked", report.planned() - report.checked()));
+    }
+    Map<String, String> reasons =
+        report.findings().stream()
+            .collect(
+                Collectors.groupingBy(
+                    Obstacle::why,
+                    LinkedHashMap::new,
+                    Collectors.mapping(
+                        one -> one.runbook() + " (" + one.target() + ")",
+                        Collectors.joining(", "))));
+    reasons.entrySet().stream()
+        .limit(MOST_LINES)
+        .forEach(
+            one ->
+                lines.add(
+                    "• "
+                        + Bounded.line(one.getValue(), 150)
+                        + ": "
+                        + Bounded.line(one.getKey(), 300)));
+    if (reasons.size() > MOST_LINES) {
+      lines.add(texts.text("morning.more", reasons.size() - MOST_LINES));
+    }
+    return String.join("\n", lines);
+  }
+}

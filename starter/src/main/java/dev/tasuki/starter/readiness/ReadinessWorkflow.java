@@ -1,0 +1,64 @@
+package dev.tasuki.starter.readiness;
+
+import dev.tasuki.api.ReadinessReport;
+import dev.tasuki.api.ReadinessReport.Obstacle;
+import dev.tasuki.attempt.RightsRequest;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.workflow.QueryMethod;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** One night: checks one pair of runbook and target after the other, and reports in the morning. */
+@WorkflowInterface
+public interface ReadinessWorkflow {
+  String TYPE = "tasuki-readiness";
+
+  @WorkflowMethod(name = TYPE)
+  void run(Night night);
+
+  @QueryMethod
+  ReadinessReport report();
+
+  /**
+   * How far a night is.
+   *
+   * @param until no check begins after it
+   * @param after key of the last pair that was checked
+   */
+  record Night(Instant morning, Instant until, String after, ReadinessReport report) {}
+
+  /**
+   * A pair of a night.
+   *
+   * @param rights what a worker said of them; absent where none did
+   */
+  record Turn(Instant night, String key, Optional<RightsRequest.Lacking> rights) {}
+
+  /**
+   * The next pair.
+   *
+   * @param key empty after the last one
+   */
+  record Next(String key, Optional<RightsRequest.Sent> rights) {}
+
+  /** What a pair came to. */
+  record Checked(boolean wasRun, List<Obstacle> found) {}
+
+  /** What the starter does for it. */
+  @ActivityInterface(namePrefix = "tasuki.readiness.")
+  interface Steps {
+    Next next(Turn last);
+
+    /** Fails until the run of the pair has got as far as it can. */
+    Checked check(Turn turn);
+
+    /** Cancels the run of the pair if it is open, and says whether it was. */
+    boolean end(Turn turn);
+
+    /** False for a night that is not the last one. */
+    boolean tell(ReadinessReport report);
+  }
+}

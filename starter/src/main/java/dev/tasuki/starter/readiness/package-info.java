@@ -1,0 +1,8 @@
+/**
+ * Tries the runbooks each night, and tells people what would not work. Enter at {@link
+ * dev.tasuki.starter.readiness.Nights}.
+ */
+@NullMarked
+package dev.tasuki.starter.readiness;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,119 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.attempt.Notice;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.library.BundleOrigin;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
+import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
+import dev.tasuki.starter.text.Bounded;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes, changes and removes schedules in Temporal until they are as written. For one thread. */
+@Singleton
+public final class ScheduleKeeper {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduleKeeper.class);
+
+  /** After this, what somebody has edited in Temporal is put back. */
+  private static final Duration RECHECK = Duration.ofMinutes(5);
+
+  private final Runbooks runbooks;
+  private final WantedSchedules wanted;
+  private final TemporalSchedules temporal;
+  private final Memories memories;
+  private final Journal journal;
+  private final Clock clock;
+  private Optional<BundleOrigin> bundle = Optional.empty();
+  private Instant settledUntil = Instant.MIN;
+
+  ScheduleKeeper(
+      Runbooks runbooks,
+      WantedSchedules wanted,
+      TemporalSchedules temporal,
+      Memories memories,
+      Journal journal,
+      Clock clock) {
+    this.runbooks = runbooks;
+    this.wanted = wanted;
+    this.temporal = temporal;
+    this.memories = memories;
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  /**
+   * One round. It asks Temporal nothing while the bundle is the same and the last round, not long
+   * ago, found all as written.
+   *
+   * @param ifAny is run first where there is a schedule
+   */
+  public void keep(Runnable ifAny) {
+    Optional<BundleOrigin> inForce = runbooks.bundleInForce();
+    Instant now = clock.instant();
+    if (inForce.equals(bundle) && now.isBefore(settledUntil)) {
+      return;
+    }
+    SortedMap<String, WantedSchedule> all = wanted.all();
+    if (!all.isEmpty()) {
+      ifAny.run();
+    }
+    List<Adjustment> needed =
+        temporal.plan(all, runbooks.leftOut().isEmpty(), now).stream()
+            .filter(one -> one.operation() != Operation.KEEP)
+            .toList();
+    needed.forEach(this::apply);
+    all.values().forEach(one -> one.refusal().ifPresent(why -> tell(one, why)));
+    bundle = inForce;
+    settledUntil = needed.isEmpty() ? now.plus(RECHECK) : Instant.MIN;
+  }
+
+  /** One that Temporal refuses must not keep the others from being made. */
+  private void apply(Adjustment one) {
+    String what = one.operation().name().toLowerCase(Locale.ROOT);
+    try {
+      one.apply().run();
+      LOG.info("{}: {} {}", Bounded.line(one.id(), 200), what, one.keys());
+      var _ =
+          journal.report(
+              JournalEntry.of(
+                  "schedule",
+                  clock.instant(),
+                  "starter",
+                  what,
+                  Map.of("schedule", one.id(), "keys", one.keys())));
+    } catch (RunbookException e) {
+      LOG.warn(
+          "{}: {} failed, and is tried again: {}",
+          Bounded.line(one.id(), 200),
+          what,
+          e.getMessage());
+    }
+  }
+
+  private void tell(WantedSchedule schedule, RunbookException refusal) {
+    String why = String.valueOf(refusal.getMessage());
+    LOG.warn("{} starts nothing: {}", schedule.id(), why);
+    memories.tell(
+        new Notice(
+            Notice.Kind.SCHEDULE,
+            "",
+            schedule.runbook(),
+            Optional.of(refusal.error()),
+            why,
+            "tasuki schedules"),
+        List.of(schedule.id(), why));
+  }
+}

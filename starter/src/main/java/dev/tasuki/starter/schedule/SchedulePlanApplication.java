@@ -1,0 +1,126 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.TerminalLanguage;
+import dev.tasuki.namespace.Namespace;
+import dev.tasuki.problem.ErrorText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.TerminalText;
+import dev.tasuki.starter.run.LibraryRunbooks;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.trigger.ScheduleTimes;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Prints what a starter with this configuration would do to Temporal's schedules: {@code
+ * CONFIGURATION}.
+ */
+public final class SchedulePlanApplication {
+  private static final int UNREACHABLE = 3;
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm xxx");
+
+  private SchedulePlanApplication() {}
+
+  /** Ends with 1 where a schedule is refused or a file is left out. */
+  public static void main(String[] arguments) {
+    System.setProperty("logback.configurationFile", "dev/tasuki/checkup/logback.xml");
+    TreeMap<String, String> environment = new TreeMap<>(System.getenv());
+    // The command line has read the same file, and found it right.
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(Path.of(arguments[0]), environment).configuration().orElseThrow();
+    Messages texts = Messages.of(SchedulePlanApplication.class, TerminalLanguage.of(environment));
+    PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    try (LibraryRunbooks runbooks = LibraryRunbooks.load(configuration, Duration.ofDays(1))) {
+      System.exit(plan(configuration, runbooks, texts, out::println) ? 0 : 1);
+    } catch (RunbookException e) {
+      out.println(words(e, texts));
+      System.exit(e.error() == RunbookError.TEMPORAL_UNREACHABLE ? UNREACHABLE : 1);
+    }
+  }
+
+  private static boolean plan(
+      TasukiConfiguration configuration, Runbooks runbooks, Messages texts, Consumer<String> out) {
+    Instant now = Instant.now();
+    SortedMap<String, WantedSchedule> wanted =
+        new WantedSchedules(configuration, runbooks, Clock.systemUTC()).all();
+    WorkflowServiceStubs stubs =
+        WorkflowServiceStubs.newServiceStubs(
+            Namespace.connection(configuration.temporal()).build());
+    List<TemporalSchedules.Adjustment> plan =
+        new TemporalSchedules(stubs, configuration).plan(wanted, runbooks.leftOut().isEmpty(), now);
+    for (TemporalSchedules.Adjustment one : plan) {
+      out.accept(
+          texts.text(
+              "plan." + one.operation().name().toLowerCase(Locale.ROOT),
+              name(one.id()),
+              String.join(", ", one.keys())));
+      Optional.ofNullable(wanted.get(one.id()))
+          .ifPresent(
+              schedule ->
+                  out.accept(
+                      "    "
+                          + texts.text(
+                              schedule.when().paused() ? "plan.paused" : "plan.times",
+                              schedule.start(),
+                              schedule.when().cron(),
+                              schedule.when().zone(),
+                              next(schedule.times(), now))));
+    }
+    List<String> wrong =
+        Stream.concat(
+                wanted.values().stream()
+                    .flatMap(
+                        one ->
+                            one.refusal().stream()
+                                .map(
+                                    why ->
+                                        texts.text(
+                                            "plan.refused", name(one.id()), words(why, texts)))),
+                runbooks.leftOut().stream().map(file -> "! " + TerminalText.line(file.line())))
+            .toList();
+    wrong.forEach(out);
+    out.accept(
+        texts.text(
+            "plan.end",
+            plan.stream()
+                .filter(one -> one.operation() != TemporalSchedules.Operation.KEEP)
+                .count()));
+    return wrong.isEmpty();
+  }
+
+  private static String name(String id) {
+    return TerminalText.line(id.substring(WantedSchedule.PREFIX.length()));
+  }
+
+  private static String next(ScheduleTimes times, Instant now) {
+    return Stream.iterate(times.next(now), at -> at.flatMap(times::next))
+        .limit(3)
+        .flatMap(Optional::stream)
+        .map(at -> TIME.format(at.atZone(times.zone())))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String words(RunbookException e, Messages texts) {
+    return e.error().id()
+        + ": "
+        + ErrorText.of(e.error(), String.valueOf(e.getMessage()), texts.language());
+  }
+}

@@ -1,0 +1,47 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.starter.background.StarterTasks;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityMethod;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import java.time.Duration;
+
+/** What a schedule starts. It is open as long as its run, so that Temporal sees an overlap. */
+@WorkflowInterface
+public interface ScheduleWorkflow {
+  String TYPE = "tasuki-schedule";
+
+  /** The id of the run; empty where none was started. */
+  @WorkflowMethod(name = TYPE)
+  String run();
+
+  /** What the starter does for it. */
+  @ActivityInterface
+  interface Steps {
+    @ActivityMethod(name = "tasuki.schedule.start")
+    String startDue(String schedule);
+
+    /** Fails until the run is over. */
+    @ActivityMethod(name = "tasuki.schedule.await")
+    String awaitEnd(String run);
+  }
+
+  /** Asks the starter for the run that is due. */
+  final class Waking implements ScheduleWorkflow {
+    private final Steps steps =
+        Workflow.newActivityStub(Steps.class, StarterTasks.retried(Duration.ofSeconds(10)).build());
+
+    @Override
+    public String run() {
+      // Temporal appends the time to the id.
+      String run =
+          steps.startDue(
+              Workflow.getInfo()
+                  .getWorkflowId()
+                  .replaceFirst("-\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z$", ""));
+      return run.isEmpty() ? run : steps.awaitEnd(run);
+    }
+  }
+}

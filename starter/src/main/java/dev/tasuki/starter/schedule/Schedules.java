@@ -1,0 +1,152 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.api.ScheduleRequest;
+import dev.tasuki.api.ScheduleSummary;
+import dev.tasuki.api.ScheduleSummary.State;
+import dev.tasuki.configuration.ReadinessSettings;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.Verb;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.text.Bounded;
+import io.temporal.api.schedule.v1.Schedule;
+import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shows schedules to people, who pause and resume them. */
+@Singleton
+public final class Schedules {
+  private final WantedSchedules wanted;
+  private final TemporalSchedules temporal;
+  private final TargetLookup targets;
+  private final Allowances allowances;
+  private final Journal journal;
+  private final Audit audit;
+  private final Clock clock;
+
+  Schedules(
+      WantedSchedules wanted,
+      TemporalSchedules temporal,
+      TasukiConfiguration configuration,
+      Allowances allowances,
+      Journal journal,
+      Audit audit,
+      Clock clock) {
+    this.wanted = wanted;
+    this.temporal = temporal;
+    this.targets = new TargetLookup(configuration);
+    this.allowances = allowances;
+    this.journal = journal;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /** Those whose runs the person may view. */
+  public List<ScheduleSummary> list(Person person) {
+    return wanted.all().values().stream()
+        .filter(one -> allowances.mayView(person, one.runbook(), target(one)))
+        .map(this::summary)
+        .toList();
+  }
+
+  private Target target(WantedSchedule schedule) {
+    return targets.find(schedule.target()).orElseGet(Target::none);
+  }
+
+  private ScheduleSummary summary(WantedSchedule one) {
+    Instant now = clock.instant();
+    DescribeScheduleResponse there =
+        temporal.describe(one.id()).orElseGet(DescribeScheduleResponse::getDefaultInstance);
+    State state = state(one, there.getSchedule(), now);
+    String note =
+        one.refusal()
+            .map(why -> String.valueOf(why.getMessage()))
+            .orElse(state == State.PAUSED ? there.getSchedule().getState().getNotes() : "");
+    return new ScheduleSummary(
+        one.id().substring(WantedSchedule.PREFIX.length()),
+        one.runbook(),
+        one.target(),
+        one.start(),
+        one.when().cron(),
+        one.when().zone(),
+        state,
+        Bounded.line(note, 500),
+        one.times().next(now).filter(_ -> state == State.ACTIVE),
+        there.getInfo().getOverlapSkipped(),
+        there.getInfo().getMissedCatchupWindow());
+  }
+
+  private static State state(WantedSchedule one, Schedule is, Instant now) {
+    if (one.refusal().isPresent()) {
+      return State.REFUSED;
+    }
+    if (!ScheduleSpecs.differences(is, ScheduleSpecs.of(one, is.getState(), now)).isEmpty()) {
+      return State.PENDING;
+    }
+    return is.getState().getPaused() ? State.PAUSED : State.ACTIVE;
+  }
+
+  /**
+   * Pauses or resumes one, for whoever may execute its runbook there.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code SWITCH_REFUSED}
+   */
+  public Answer pause(Person person, ScheduleRequest request) {
+    try {
+      WantedSchedule one =
+          Optional.ofNullable(wanted.all().get(WantedSchedule.PREFIX + request.id()))
+              .orElseThrow(() -> unknown(request.id()));
+      allowances.check(
+          person,
+          Verb.EXECUTE,
+          one.runbook().isEmpty() ? ReadinessSettings.REQUESTER : one.runbook(),
+          target(one).environment());
+      if (one.when().paused() && !request.paused()) {
+        throw new RunbookException(
+            RunbookError.SWITCH_REFUSED,
+            "the schedule is paused in its runbook; remove \"paused\" there");
+      }
+      String reason = Bounded.line(request.reason(), 400);
+      if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
+        throw unknown(request.id());
+      }
+      var _ =
+          journal.report(
+              JournalEntry.of(
+                      "schedule",
+                      clock.instant(),
+                      person.name(),
+                      request.paused() ? "pause" : "resume",
+                      Map.of("schedule", one.id(), "reason", reason))
+                  .about("", one.runbook(), one.target(), ""));
+      return new Answer(
+          true,
+          request.paused()
+              ? "The schedule is paused. A run that it has started goes on."
+              : "The schedule starts runs again from its next time on.");
+    } catch (RunbookException e) {
+      audit.refused("schedule", person.name(), request.id(), e);
+      throw e;
+    }
+  }
+
+  static RunbookException unknown(String id) {
+    return new RunbookException(
+        RunbookError.SWITCH_REFUSED,
+        "there is no schedule \"%s\"; tasuki schedules lists them"
+            .formatted(Bounded.line(id, 200)));
+  }
+}

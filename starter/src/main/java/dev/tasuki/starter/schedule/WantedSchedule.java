@@ -1,0 +1,34 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.definition.Schedule;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.trigger.ScheduleTimes;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A schedule as the library and tasuki.yml want it.
+ *
+ * @param id in Temporal
+ * @param runbook empty for the nightly readiness, as is {@code target}
+ * @param start as it is written
+ * @param run absent for the nightly readiness, and where it is refused
+ * @param refusal why it can start nothing
+ */
+record WantedSchedule(
+    String id,
+    String runbook,
+    String target,
+    String start,
+    Schedule when,
+    Optional<Function<Instant, RunStart>> run,
+    Optional<RunbookException> refusal) {
+  static final String PREFIX = "tasuki-schedule:";
+  static final String READINESS = PREFIX + "readiness";
+
+  ScheduleTimes times() {
+    return ScheduleTimes.of(when);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.tasuki.starter.schedule;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.Verb;
+import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.definition.Schedule;
+import dev.tasuki.definition.Template;
+import dev.tasuki.definition.Trigger;
+import dev.tasuki.definition.TriggerStart;
+import dev.tasuki.json.Json;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.readiness.Nights;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.run.StartableRunbook;
+import dev.tasuki.trigger.ScheduleTimes;
+import dev.tasuki.trigger.TriggerMatcher;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads the schedules out of the runbooks and tasuki.yml. Nothing in Temporal has a say in it. */
+@Singleton
+final class WantedSchedules {
+  private final TasukiConfiguration configuration;
+  private final Runbooks runbooks;
+  private final ConfiguredTargets targets;
+  private final Allowances allowances;
+  private final Clock clock;
+
+  WantedSchedules(TasukiConfiguration configuration, Runbooks runbooks, Clock clock) {
+    this.configuration = configuration;
+    this.runbooks = runbooks;
+    this.targets = new ConfiguredTargets(configuration);
+    this.allowances = new Allowances(configuration.policy().may());
+    this.clock = clock;
+  }
+
+  /** By id, with those that are refused. */
+  SortedMap<String, WantedSchedule> all() {
+    SortedMap<String, WantedSchedule> all = new TreeMap<>();
+    for (StartableRunbook runbook : runbooks.all()) {
+      for (Trigger trigger : runbook.definition().triggers()) {
+        if (trigger.schedule().isPresent()) {
+          String id = freeId(runbook, trigger, all.keySet());
+          wanted(id, runbook, trigger, trigger.schedule().get()).ifPresent(one -> all.put(id, one));
+        }
+      }
+    }
+    configuration
+        .readiness()
+        .ifPresent(
+            nightly ->
+                all.put(
+                    WantedSchedule.READINESS,
+                    new WantedSchedule(
+                        WantedSchedule.READINESS,
+                        "",
+                        "",
+                        nightly.mode().word(),
+                        Nights.schedule(nightly),
+                        Optional.empty(),
+                        Optional.empty())));
+    return all;
+  }
+
+  /** Made of what is started and not of when, so that a pause outlives a change of the time. */
+  private static String freeId(StartableRunbook runbook, Trigger trigger, Set<String> taken) {
+    String hash =
+        Json.digest(List.of(trigger.start(), trigger.with()))
+            .substring("sha256:".length())
+            .substring(0, 6);
+    String first =
+        WantedSchedule.PREFIX
+            + String.join(":", runbook.definition().id(), targetOf(trigger), hash);
+    String id = first;
+    for (int number = 2; taken.contains(id); number++) {
+      id = first + "-" + number;
+    }
+    return id;
+  }
+
+  private static String targetOf(Trigger trigger) {
+    return trigger.target().map(Template::text).orElseGet(Target.none()::name);
+  }
+
+  private Optional<WantedSchedule> wanted(
+      String id, StartableRunbook runbook, Trigger trigger, Schedule when) {
+    String name = runbook.definition().id();
+    try {
+      if (ScheduleTimes.of(when).next(clock.instant()).isEmpty()) {
+        throw new RunbookException(
+            RunbookError.VALUE_OUT_OF_BOUNDS,
+            "\"%s\" names a day that never comes".formatted(when.cron()));
+      }
+      return TriggerMatcher.scheduled(runbook.definition(), trigger)
+          .map(
+              match ->
+                  new WantedSchedule(
+                      id,
+                      name,
+                      match.targetName(),
+                      trigger.start().word(),
+                      when,
+                      Optional.of(allowed(runbook, match, when)),
+                      Optional.empty()));
+    } catch (RunbookException e) {
+      return Optional.of(
+          new WantedSchedule(
+              id,
+              name,
+              targetOf(trigger),
+              trigger.start().word(),
+              when,
+              Optional.empty(),
+              Optional.of(e)));
+    }
+  }
+
+  /** The same time, mode and parameters are the same run. */
+  private Function<Instant, RunStart> allowed(
+      StartableRunbook runbook, TriggerMatcher.Match match, Schedule when) {
+    RunbookDefinition definition = runbook.definition();
+    Person requester = new Person("schedule:" + definition.id(), List.of());
+    Target target =
+        targets.choose(
+            definition,
+            Optional.of(match.targetName()).filter(_ -> definition.target() != TargetKind.NONE));
+    Mode mode = match.start() == TriggerStart.EXECUTE ? Mode.EXECUTE : Mode.DIAGNOSE;
+    allowances.check(requester, Verb.ofMode(mode.word()), definition.id(), target.environment());
+    targets.checkSystems(runbook.pin(), target, mode);
+    var _ = runbook.parameters(match.parameters());
+    String reason = when.cron() + " " + when.zone();
+    return due ->
+        new RunStart(
+            runbook,
+            target,
+            match.parameters(),
+            requester,
+            mode,
+            reason,
+            Optional.of(new AlertOrigin("schedule", "", requester.name(), reason, "", due, true))
+                .filter(_ -> match.start() == TriggerStart.PROPOSE),
+            List.of(
+                requester.name(),
+                target.name(),
+                due.toString(),
+                match.start().word(),
+                Json.write(match.parameters())),
+            "",
+            Optional.empty());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.activity.EngineActivity;
+import dev.tasuki.attempt.RightsRequest;
+import dev.tasuki.attempt.TargetRequest;
+import dev.tasuki.aws.AccountCheckup;
+import dev.tasuki.aws.ConfiguredAccounts;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.iam.LeastRights;
+import dev.tasuki.kubernetes.access.ClusterCheckup;
+import dev.tasuki.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.record.Target;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Asks a cluster and IAM, as {@code tasuki doctor} does, what one runbook may not do. Changes
+ * nothing.
+ */
+record LackingRights(
+    TasukiConfiguration configuration, ConfiguredClusters clusters, ConfiguredAccounts accounts)
+    implements EngineActivity<RightsRequest.Sent, RightsRequest.Lacking> {
+  @Override
+  public String name() {
+    return RightsRequest.ACTIVITY;
+  }
+
+  @Override
+  public Class<RightsRequest.Sent> input() {
+    return RightsRequest.Sent.class;
+  }
+
+  @Override
+  public RightsRequest.Lacking run(RightsRequest.Sent sent) {
+    RightsRequest request = configuration.keys().verifier().verify(sent.signed());
+    Target target = request.target();
+    var _ = new StepTargets(configuration).run(new TargetRequest(target.name()));
+    return new RightsRequest.Lacking(
+        Stream.concat(
+                Stream.ofNullable(configuration.clusters().get(target.name()))
+                    .filter(_ -> target.kind().equals("cluster"))
+                    .flatMap(
+                        cluster ->
+                            ClusterCheckup.brief(cluster, clusters, configuration.language())
+                                .lacking(request.roles())
+                                .stream()),
+                Stream.ofNullable(configuration.accounts().get(target.account()))
+                    .flatMap(account -> inAccount(account, request.runbook())))
+            .toList());
+  }
+
+  private Stream<String> inAccount(TasukiConfiguration.Account account, PinnedRunbook runbook) {
+    LeastRights rights = new LeastRights(configuration, account, List.of(runbook));
+    if (rights.read().runbooks().isEmpty() && rights.change().runbooks().isEmpty()) {
+      return Stream.empty();
+    }
+    return new AccountCheckup(account, accounts, () -> rights, configuration.language())
+        .look().stream()
+            .filter(
+                found ->
+                    found.wrong()
+                        || (found.condition() == Diagnosis.Condition.LEFT_OUT
+                            && found.part().endsWith(".read")))
+            .map(found -> found.part() + ": " + found.text());
+  }
+}
