@@ -5,9 +5,13 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Spot;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
+import java.util.Set;
 
 /** After a step of {@code disruptive} or higher a read waits until all is well. */
 final class VerifyAfterDisruption implements Rule {
+/** These end only when AWS shows their effect. */
+private static final Set<String> WAIT_THEMSELVES = Set.of("aws.ec2.grow-volume","aws.ec2.isolate-instance","aws.ec2.release-instance","aws.eks.update-addon","aws.eks.update-cluster","aws.eks.update-nodegroup","aws.rds.cut-over","aws.route53.shift","aws.s3.restore-versions","aws.s3.revert-restore");
+
   @Override
   public void check(Subject subject) {
     List<Spot> body = subject.body();
@@ -15,7 +19,8 @@ final class VerifyAfterDisruption implements Rule {
     for (Spot node : body) {
       boolean disruptive =
           subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
-      if (disruptive && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
+      boolean waitsItself = node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
+if (disruptive && !waitsItself && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),
@@ -27,7 +32,7 @@ final class VerifyAfterDisruption implements Rule {
 
   private static boolean waits(Subject subject, Spot spot) {
     return spot.step() instanceof Step.Action action
-        && action.until().isPresent()
+        && (action.until().isPresent() || !action.with().getOrDefault("waiter", "").equals(""))
         && !subject.changes(action);
   }
 }

@@ -152,6 +152,11 @@ public sealed interface Step {
       keep = Collections.unmodifiableSortedMap(new TreeMap<>(keep));
     }
 
+/** Of an {@code aws.call}: such as {@code ec2 StopInstances}. */
+public Optional<String> awsOperation() {
+return action.equals("aws.call") ? Optional.of(with.get("service") + " " + with.get("operation")) : Optional.empty();
+}
+
     @Override
     public Action copy(Head head, Cover cover) {
       return new Action(

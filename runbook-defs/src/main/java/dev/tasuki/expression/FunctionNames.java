@@ -8,6 +8,7 @@ public final class FunctionNames {
       List.of(
           "bool",
           "chunks",
+"compact",
           "distinct",
           "double",
           "duration",

@@ -56,7 +56,7 @@ final class Plans {
                 "params",
                 ParameterValues.bind(runbook.definition(), parameters),
                 "target",
-                new TreeMap<String, Object>(Map.of("name", target.name()))));
+                new TreeMap<String, Object>(Map.of("name", target.name(), "account", target.account(), "region", target.region(), "environment", target.environment(), "id", target.id().orElse(""), "eks", target.eks().orElse("")))));
     Plans plans = new Plans(runbook, bindings);
     return new PlanAnswer(
         runbook.definition().id(),
@@ -86,7 +86,7 @@ final class Plans {
   private Change change(Spot spot, Step.Action action, ActionFacts facts) {
     return new Change(
         action.name(),
-        action.head().title().map(this::shown).orElse(""),
+        action.head().title().map(this::shown).or(action::awsOperation).orElse(""),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
         spot.gated().flatMap(gated -> gated.step().gate()).map(Gate::ask).map(this::shown),

@@ -203,7 +203,7 @@ public final class RunViews {
           new RunView.Change(
               node.path,
               node.step instanceof Step.Action action ? action.action() : "run",
-              run.label(node),
+changeLabel(node),
               step.state() == StepState.DONE,
               undone ? undo.state : UndoState.NONE,
               run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
@@ -268,4 +268,9 @@ public final class RunViews {
                 new RunView.Lock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
     return locks;
   }
+
+private String changeLabel(Node node) {
+String label = run.label(node);
+return node.step instanceof Step.Action action && action.head().title().isEmpty() ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label) : label;
+}
 }
