@@ -4,6 +4,7 @@ summary: Reads the newest 200 events of CloudTrail, which shows a call some minu
 parameters:
   resource: { type: string, default: "", description: Name or id of a resource; empty for all }
   window: { type: duration, default: 2h, min: 1m, max: 90d, description: How far to look back }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: trail
     title: Changes that CloudTrail recorded
@@ -11,6 +12,7 @@ steps:
     with:
       service: cloudtrail
       operation: LookupEvents
+      region: ${params.region}
       limit: 200
       params:
         startTime: ${run.started - params.window}

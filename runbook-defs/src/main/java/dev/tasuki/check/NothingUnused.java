@@ -96,7 +96,7 @@ final class NothingUnused implements Rule {
   private static void answer(
       Subject subject, Spot spot, Step.Action action, SortedSet<Reference> read) {
     boolean reads = subject.facts(action).isPresent() && !subject.changes(action);
-    boolean works = action.until().isPresent() || action.evidence().isPresent();
+    boolean works = action.waits() || action.evidence().isPresent();
     boolean named =
         action.head().named()
             && (read.contains(new Reference("steps", action.name()))

@@ -9,8 +9,19 @@ import java.util.Set;
 
 /** After a step of {@code disruptive} or higher a read waits until all is well. */
 final class VerifyAfterDisruption implements Rule {
-/** These end only when AWS shows their effect. */
-private static final Set<String> WAIT_THEMSELVES = Set.of("aws.ec2.grow-volume","aws.ec2.isolate-instance","aws.ec2.release-instance","aws.eks.update-addon","aws.eks.update-cluster","aws.eks.update-nodegroup","aws.rds.cut-over","aws.route53.shift","aws.s3.restore-versions","aws.s3.revert-restore");
+  /** These end only when AWS shows their effect. */
+  private static final Set<String> WAIT_THEMSELVES =
+      Set.of(
+          "aws.ec2.grow-volume",
+          "aws.ec2.isolate-instance",
+          "aws.ec2.release-instance",
+          "aws.eks.update-addon",
+          "aws.eks.update-cluster",
+          "aws.eks.update-nodegroup",
+          "aws.rds.cut-over",
+          "aws.route53.shift",
+          "aws.s3.restore-versions",
+          "aws.s3.revert-restore");
 
   @Override
   public void check(Subject subject) {
@@ -19,8 +30,11 @@ private static final Set<String> WAIT_THEMSELVES = Set.of("aws.ec2.grow-volume",
     for (Spot node : body) {
       boolean disruptive =
           subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
-      boolean waitsItself = node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
-if (disruptive && !waitsItself && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
+      boolean waitsItself =
+          node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
+      if (disruptive
+          && !waitsItself
+          && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),
@@ -31,8 +45,6 @@ if (disruptive && !waitsItself && waiting.stream().noneMatch(spot -> StepOrder.f
   }
 
   private static boolean waits(Subject subject, Spot spot) {
-    return spot.step() instanceof Step.Action action
-        && (action.until().isPresent() || !action.with().getOrDefault("waiter", "").equals(""))
-        && !subject.changes(action);
+    return spot.step() instanceof Step.Action action && action.waits() && !subject.changes(action);
   }
 }

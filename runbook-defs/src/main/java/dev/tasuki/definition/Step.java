@@ -152,10 +152,17 @@ public sealed interface Step {
       keep = Collections.unmodifiableSortedMap(new TreeMap<>(keep));
     }
 
-/** Of an {@code aws.call}: such as {@code ec2 StopInstances}. */
-public Optional<String> awsOperation() {
-return action.equals("aws.call") ? Optional.of(with.get("service") + " " + with.get("operation")) : Optional.empty();
-}
+    /** Whether it reads until something holds, by its own condition or by a waiter of AWS. */
+    public boolean waits() {
+      return until.isPresent() || !with.getOrDefault("waiter", "").equals("");
+    }
+
+    /** Of an {@code aws.call}: such as {@code ec2 StopInstances}. */
+    public Optional<String> awsOperation() {
+      return action.equals("aws.call")
+          ? Optional.of(with.get("service") + " " + with.get("operation"))
+          : Optional.empty();
+    }
 
     @Override
     public Action copy(Head head, Cover cover) {

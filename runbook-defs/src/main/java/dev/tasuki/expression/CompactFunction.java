@@ -31,14 +31,16 @@ final class CompactFunction {
 
   static Collection<CelFunctionBinding> bindings() {
     return CelFunctionBinding.fromOverloads(
-        NAME, CelFunctionBinding.from(OVERLOAD, Object.class, List.class, CompactFunction::compact));
+        NAME,
+        CelFunctionBinding.from(OVERLOAD, Object.class, List.class, CompactFunction::compact));
   }
 
   private static Object compact(Object value, List<?> names) {
     if (value instanceof Map<?, ?> fields) {
       SortedMap<String, Object> kept = new TreeMap<>();
       fields.forEach((name, field) -> kept.put(name.toString(), compact(field, names)));
-      kept.entrySet().removeIf(field -> names.contains(field.getKey()) || isEmpty(field.getValue()));
+      kept.entrySet()
+          .removeIf(field -> names.contains(field.getKey()) || isEmpty(field.getValue()));
       return kept;
     }
     return value instanceof List<?> items

@@ -8,7 +8,7 @@ public final class FunctionNames {
       List.of(
           "bool",
           "chunks",
-"compact",
+          "compact",
           "distinct",
           "double",
           "duration",

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
- * waves of which the last size repeats, {@code json(text)}, {@link CompactFunction}, and those of {@link ListFunctions}.
+ * waves of which the last size repeats, {@code json(text)}, {@link CompactFunction}, and those of
+ * {@link ListFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -45,7 +46,7 @@ final class HouseFunctions {
   static List<CelFunctionDecl> declarations() {
     TypeParamType item = TypeParamType.create("T");
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
-all.add(CompactFunction.declaration());
+    all.add(CompactFunction.declaration());
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
             "json",
@@ -68,7 +69,7 @@ all.add(CompactFunction.declaration());
 
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
-bindings.addAll(CompactFunction.bindings());
+    bindings.addAll(CompactFunction.bindings());
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "json", CelFunctionBinding.from("json_string", String.class, HouseFunctions::json)));

@@ -101,20 +101,28 @@ final class ReplyParser {
     return types.stream().distinct().toList();
   }
 
-  /** A read in a guard, by {@code GUARD/STEP}. */
+  /** A read in a guard, by {@code GUARD/STEP} or {@code GUARD/BLOCK/STEP}. */
   private Optional<ActionFacts> ofGuard(String key) {
     int slash = key.indexOf('/');
     return Optional.ofNullable(context.runbook.guards().get(key.substring(0, Math.max(0, slash))))
         .stream()
         .flatMap(guard -> Outline.of(guard).spots().stream())
+        .filter(
+            spot ->
+                pathInGuard(spot).equals(key.substring(slash + 1))
+                    || spot.step().name().equals(key.substring(slash + 1)))
         .map(Spot::step)
-        .filter(step -> step.name().equals(key.substring(slash + 1)))
         .flatMap(
             step ->
                 step instanceof Step.Action action
                     ? Stream.of(context.runbook.facts(action.action(), action.with()))
                     : Stream.empty())
         .findFirst();
+  }
+
+  private static String pathInGuard(Spot spot) {
+    return Outline.block(spot).map(block -> pathInGuard(block) + "/").orElse("")
+        + spot.step().name();
   }
 
   private interface One {

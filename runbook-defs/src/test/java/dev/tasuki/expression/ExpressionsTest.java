@@ -61,8 +61,8 @@ final class ExpressionsTest {
         "steps.fleet.items[0].zone.orValue('none') == 'a'",
         "steps.fleet.items[1].zone.orValue('none') == 'none'",
         "steps.fleet.items.map(n, n.name).join(', ') == 'n1, n2'",
-"compact([{'a': '', 'b': {'c': []}, 'd': 0, 'e': false, 'f': 1}], ['f']) == [{'d': 0, 'e': false}]",
-"compact({'at': timestamp(0), 'names': ['']}, []) == {'names': ['']}",
+        "compact([{'a': '', 'b': {'c': []}, 'd': 0, 'e': false, 'f': 1}], ['f']) == [{'d': 0, 'e': false}]",
+        "compact({'at': timestamp(0), 'names': ['']}, []) == {'names': ['']}",
         "quantity('1Ki') == 1024.0 && quantity('250m') == 0.25",
         "chunks([1, 2, 3, 4, 5, 6], [1, 2]) == [[1], [2, 3], [4, 5], [6]]"
       })

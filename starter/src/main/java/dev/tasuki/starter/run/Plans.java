@@ -56,7 +56,20 @@ final class Plans {
                 "params",
                 ParameterValues.bind(runbook.definition(), parameters),
                 "target",
-                new TreeMap<String, Object>(Map.of("name", target.name(), "account", target.account(), "region", target.region(), "environment", target.environment(), "id", target.id().orElse(""), "eks", target.eks().orElse("")))));
+                new TreeMap<String, Object>(
+                    Map.of(
+                        "name",
+                        target.name(),
+                        "account",
+                        target.account(),
+                        "region",
+                        target.region(),
+                        "environment",
+                        target.environment(),
+                        "id",
+                        target.id().orElse(""),
+                        "eks",
+                        target.eks().orElse("")))));
     Plans plans = new Plans(runbook, bindings);
     return new PlanAnswer(
         runbook.definition().id(),

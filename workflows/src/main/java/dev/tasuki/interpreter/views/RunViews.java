@@ -203,7 +203,7 @@ public final class RunViews {
           new RunView.Change(
               node.path,
               node.step instanceof Step.Action action ? action.action() : "run",
-changeLabel(node),
+              changeLabel(node),
               step.state() == StepState.DONE,
               undone ? undo.state : UndoState.NONE,
               run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
@@ -269,8 +269,10 @@ changeLabel(node),
     return locks;
   }
 
-private String changeLabel(Node node) {
-String label = run.label(node);
-return node.step instanceof Step.Action action && action.head().title().isEmpty() ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label) : label;
-}
+  private String changeLabel(Node node) {
+    String label = run.label(node);
+    return node.step instanceof Step.Action action && action.head().title().isEmpty()
+        ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
+        : label;
+  }
 }

@@ -1,0 +1,41 @@
+texts: ja
+title: CloudTrail と AWS Config の記録の再開
+summary: >-
+  欠落期間の API 呼び出しを保全します。
+  承認後に証跡の開始・修正・再作成とレコーダーの開始を行い、これらは切り戻しません。
+  停止した実行者をオーナーに通知し、新しいログの配信を待ちます。
+  実行者の封じ込め、バケットやキーのポリシー、削除されたレコーダーや配信チャネルは手動で対応します。
+symptoms.1: CloudTrail が停止された
+symptoms.2: 証跡が削除された
+symptoms.3: 監査ログが届かない
+symptoms.4: AWS Config が記録していない
+parameters.trail: 証跡の名前または ARN。空なら対象外
+parameters.recorder: AWS Config のレコーダー名。空なら対象外
+parameters.bucket: 証跡の正しい配信先。空なら変更しない
+parameters.baseline: 検証・全リージョン・管理イベントも有効にする
+parameters.region: 証跡のホームリージョン。空なら対象のリージョン
+parameters.actor: 停止した実行者。省略すると CloudTrail で確認
+parameters.since: 欠落の開始時刻。省略すると停止時刻、なければ 1 日前
+parameters.pager: 呼び出し先のサービス。空なら呼び出さない
+assert-1.message: trail か recorder を指定してください。証跡は aws cloudtrail list-trails で確認できます。
+finish-1.message: 記録は正常です。配信先バケット（${steps.audit.bucket}）が自組織のものか、および ${vars.actor} を確認してください。
+finish-2.message: >-
+  検出: ${vars.faults} ${steps.audit.deliveryError}、変更者: ${vars.actor}。
+  証跡が削除された場合は bucket を指定して再実行してください。
+  配信に失敗する場合はバケットとキーのポリシーを確認してください。
+  レコーダーと配信チャネルは手動で再作成してください。
+finding.message: >-
+  ${params.trail} ${params.recorder}: ${vars.faults}。
+  実行すると ${vars.since} 以降の API 呼び出しを保全し、記録を再開します。
+  配信先バケット（${steps.audit.bucket}）が自組織のものかと、実行者を確認してください: ${vars.actor}。
+gap.evidence: 欠落期間中のこのリージョンでの変更
+restore.gate: ${params.trail} ${params.recorder} の ${vars.faults} を修復しますか？変更者は ${vars.actor} です。
+select.title: 既存の設定に管理イベントの記録を追加
+select.undo: 記録の範囲は狭めません。
+record.title: レコーダーを開始
+record.undo: 再開した記録は止めません。
+finish-3.message: >-
+  記録を再開しました。
+  欠落期間は ${vars.since} から ${vars.restored} として扱ってください。
+  保全した変更: ${steps.gap.count.orValue("?")} 件。
+  他のリージョンの分は 90 日以内にエクスポートしてください。

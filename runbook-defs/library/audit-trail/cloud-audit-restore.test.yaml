@@ -1,0 +1,78 @@
+test: cloud-audit-restore
+given:
+  params: { trail: main, actor: mallory }
+  answers:
+    settings:
+      trail: { s3BucketName: logs, logFileValidationEnabled: true, isMultiRegionTrail: true,
+               includeGlobalServiceEvents: true }
+    status: { isLogging: false, stopLoggingTime: "2026-01-05T08:40:00Z" }
+    selectors: { eventSelectors: [ { includeManagementEvents: true, readWriteType: All } ] }
+    changes/trail: {}
+    gap: { events: [ {}, {} ] }
+    logFile: { isLogging: true, latestDeliveryTime: now+5m }
+    digestFile: { isLogging: true, latestDigestDeliveryTime: now+1h }
+cases:
+  - name: diagnose says since when, and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [],
+              message: "trail-stopped. It would save the calls since 2026-01-05T08:40" }
+  - name: a stopped trail is started, and people hear who stopped it
+    params: { pager: security }
+    people: [ { at: restore, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [repair/start, tell/say, tell/page], message: "saved from it: 2" }
+  - name: a deleted trail is made anew
+    params: { trail: "arn:aws:cloudtrail:us-east-1:111122223333:trail/main", bucket: logs }
+    answers: { settings: { error: not-found } }
+    people: [ { at: restore, by: hanako, approve: true } ]
+    expect:
+      outcome: done
+      ran: [repair/create, repair/start, tell/say]
+      inputs: { repair/create: { params: { name: main, s3BucketName: logs } } }
+  - name: its bucket is not guessed
+    answers: { settings: { error: not-found } }
+    expect: { outcome: handed-over, ran: [], message: trail-deleted }
+  - name: a trail that was redirected and narrowed is corrected, and keeps its data events
+    params: { bucket: logs }
+    answers:
+      settings: { trail: { s3BucketName: theirs } }
+      status: { isLogging: true }
+      selectors: { advancedEventSelectors: [ { fieldSelectors: [ { field: eventCategory, equalsValue: [Data] } ] } ] }
+    people: [ { at: restore, by: hanako, approve: true } ]
+    expect:
+      outcome: done
+      ran: [repair/correct, select, tell/say]
+      inputs:
+        repair/correct: { params: { s3BucketName: logs, enableLogFileValidation: true, isMultiRegionTrail: true } }
+        select:
+          params:
+            advancedEventSelectors:
+              - fieldSelectors: [ { field: eventCategory, equalsValue: [Data] } ]
+              - fieldSelectors: [ { field: eventCategory, equalsValue: [Management] } ]
+  - name: a stopped recorder is started
+    params: { trail: "", recorder: default }
+    answers:
+      recorders: { configurationRecordersStatus: [ { name: default } ] }
+      channels: { deliveryChannels: [ {} ] }
+      recording: { configurationRecordersStatus: [ { recording: true, lastStatus: Success } ] }
+    people: [ { at: restore, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [record, tell/say] }
+  - name: a trail that works is left alone
+    answers: { status: { isLogging: true } }
+    expect: { outcome: no-action, ran: [] }
+  - name: a second stop is noticed, and an undo stops nothing
+    answers: { digestFile: { isLogging: false } }
+    people:
+      - { at: restore, by: hanako, approve: true }
+      - { at: delivers/digestFile, by: taro, choose: undo, reason: contain first }
+    expect: { outcome: failed, undone: [] }
+  - name: somebody starts it while people think
+    answers: { audit-broken: [ { holds: true }, { holds: false } ] }
+    people: [ { at: restore, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: a finding of GuardDuty names the trail
+    alert:
+      source: guardduty
+      name: Stealth:IAMUser/CloudTrailLoggingDisabled
+      account: "111122223333"
+      detail: { service: { action: { awsApiCallAction: { affectedResources: { "AWS::CloudTrail::Trail": main } } } } }
+    expect: { starts: { start: propose, params: { trail: main } } }

@@ -1,0 +1,138 @@
+runbook: cloud-audit-restore
+title: Make CloudTrail and AWS Config record again
+category: audit-trail
+owner: "@platform-sre"
+summary: >-
+  Saves the calls of the gap. If a person agrees, it starts, corrects or recreates the trail and starts the recorder;
+  none of that is ever undone. It tells the owner who had interrupted them, and waits for new logs. Containing that
+  identity, policies of buckets and keys, and a deleted recorder or channel are left to a person.
+symptoms: [CloudTrail was stopped, trail was deleted, audit logs do not arrive, AWS Config does not record]
+target: account
+max-duration: 3h
+premise:
+  - audit-broken: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
+                    baseline: "${params.baseline}", region: "${params.region}" }
+parameters:
+  trail: { type: string, default: "", max: 256, description: Name or ARN of the trail; empty for none }
+  recorder: { type: string, default: "", max: 256, description: Name of the recorder of AWS Config; empty for none }
+  bucket: { type: string, default: "", max: 63, description: Where the trail must deliver; empty leaves that }
+  baseline: { type: bool, default: true, description: "Also turn on validation, all regions and management events" }
+  region: { type: string, default: "", max: 30, description: The trail's home region; empty for the target's }
+  actor: { type: string, optional: true, max: 300, description: Who interrupted it; else CloudTrail is asked }
+  since: { type: timestamp, optional: true, description: When the gap began; else its stop or a day ago }
+  pager: { type: string, default: "", max: 63, description: The pager's service; empty pages nobody }
+triggers:
+  - source: eventbridge
+    when: >-
+      alert.labels.eventName in ["StopLogging", "DeleteTrail", "UpdateTrail", "PutEventSelectors",
+      "StopConfigurationRecorder", "DeleteConfigurationRecorder"] && !has(alert.detail.errorCode)
+    target: ${alert.account}
+    with:
+      trail: ${alert.detail.requestParameters.?name.or(alert.detail.requestParameters.?trailName)}
+      recorder: ${alert.detail.requestParameters.?configurationRecorderName}
+      baseline: ${alert.labels.eventName != "StopLogging"}
+      region: ${alert.region}
+      actor: ${alert.detail.?userIdentity.?arn}
+      since: ${alert.detail.?eventTime}
+    start: propose
+  - source: guardduty
+    when: alert.name == "Stealth:IAMUser/CloudTrailLoggingDisabled"
+    target: ${alert.account}
+    with:
+      trail: ${alert.detail.?service.?action.?awsApiCallAction.?affectedResources[?"AWS::CloudTrail::Trail"]}
+      region: ${alert.region}
+      actor: ${alert.labels.?userName}
+    start: propose
+
+preflight:
+  - assert: params.trail != "" || params.recorder != ""
+    message: Give "trail" or "recorder". "aws cloudtrail list-trails" lists the trails.
+  - id: audit
+    run: audit-state
+    with: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
+            baseline: "${params.baseline}", region: "${params.region}" }
+  - id: changes
+    run: recent-changes
+    with: { resource: "${params.trail != '' ? params.trail : params.recorder}", window: 7d, region: "${params.region}" }
+
+decide:
+  - set:
+      faults: steps.audit.faults.join(", ")
+      actor: params.actor.orValue(steps.changes.latest)
+      since: params.since.orValue(sort(steps.audit.stops)[?0].orValue(run.started - duration("24h")))
+  - when: vars.faults == ""
+    finish:
+      outcome: no-action
+      message: "Recording works. Look at whether the bucket (${steps.audit.bucket}) is yours, and at ${vars.actor}."
+  - when: >-
+      steps.audit.faults.exists(f, f in ["trail-unreadable", "recorder-deleted", "channel-deleted"])
+      || vars.faults == "delivery-fails" || ("trail-deleted" in steps.audit.faults && params.bucket == "")
+    finish:
+      outcome: handed-over
+      message: >-
+        Found: ${vars.faults} ${steps.audit.deliveryError}; changed by ${vars.actor}. For a deleted trail, start again
+        with "bucket". If delivery fails, look at the policies of bucket and key. Recreate a recorder or channel by hand.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.trail} ${params.recorder}: ${vars.faults}. It would save the calls since ${vars.since} and restore
+        recording. Look at whether the bucket (${steps.audit.bucket}) is yours, and at who did it: ${vars.actor}.
+
+protect:
+  - id: gap                               # the event history needs no trail, but has no data events
+    action: aws.call
+    with:
+      service: cloudtrail
+      operation: LookupEvents
+      region: ${params.region}
+      limit: 500
+      params:
+        startTime: ${vars.since}
+        lookupAttributes: [ { attributeKey: ReadOnly, attributeValue: "false" } ]
+    evidence: The changes in this region during the gap
+    keep: { count: 'string(size(result.events)) + (result.truncated ? "+" : "")' }
+    on-failure: continue                  # AWS keeps them for 90 days, and recording is more urgent
+
+act:
+  - id: restore
+    gate: Mend ${vars.faults} of ${params.trail} ${params.recorder}? It was changed by ${vars.actor}.
+    lock: audit-recording
+    steps:
+      - id: repair
+        run: trail-repair
+        with: { trail: "${params.trail}", faults: "${steps.audit.faults}", bucket: "${params.bucket}",
+                region: "${params.region}" }
+      - id: select
+        title: Record management events, beside what is selected
+        when: '"no-management-events" in steps.audit.faults'
+        action: aws.call
+        with: { service: cloudtrail, operation: PutEventSelectors, region: "${params.region}",
+                params: "${steps.audit.selectors}" }
+        undo: { none: Recording is never reduced again. }
+      - id: record
+        title: Start the recorder
+        when: '"recorder-stopped" in steps.audit.faults'
+        action: aws.call
+        with: { service: config, operation: StartConfigurationRecorder, region: "${params.region}",
+                params: { configurationRecorderName: "${params.recorder}" } }
+        undo: { none: Recording is never turned off again. }
+  - set: { restored: now }
+  - id: tell
+    run: say-and-page
+    with:
+      text: ${vars.actor} interrupted auditing in ${target.name}. Unless it was agreed, run compromised-identity-contain.
+      ja: ${vars.actor} が ${target.name} の監査記録を止めました。予定外なら compromised-identity-contain を実行してください。
+      pager: ${params.pager}
+
+verify:
+  - id: delivers
+    run: audit-delivers
+    with: { trail: "${params.trail}", digest: "${params.baseline || steps.audit.validates}", since: "${vars.restored}",
+            recorder: "${params.recorder}", region: "${params.region}" }
+  - finish:
+      outcome: done
+      message: >-
+        Recording works again. Take ${vars.since} to ${vars.restored} as the gap. Changes saved from it:
+        ${steps.gap.count.orValue("?")}. Export those of other regions within 90 days.

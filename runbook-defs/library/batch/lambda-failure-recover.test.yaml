@@ -1,0 +1,65 @@
+test: lambda-failure-recover
+given:
+  params: { name: invoices, steady: 5s }
+  answers:
+    errors: { found: true, average: 0.5 }
+    throttles: {}
+    aliases: { aliases: [ { name: live, functionVersion: "11", revisionId: r1 } ] }
+    settings: { timeout: 30, lastModified: "2026-01-05T08:30:00.000+0000" }
+    versions: { versions: [ { version: $LATEST }, { version: "9" }, { version: "10" }, { version: "11" }, { version: "12" } ] }
+    concurrency: {}
+    longest: { max: 30000 }
+    succeeds: { points: [ { at: now+5m } ] }
+cases:
+  - name: diagnose names the version before, and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: set its version to 10 }
+  - name: a fresh release is taken back
+    people: [ { at: rollBack, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [rollBack],
+              inputs: { rollBack: { params: { functionVersion: "10", revisionId: r1 } } } }
+  - name: a canary is removed, and an undo gives it its share back
+    answers:
+      aliases: { aliases: [ { name: live, functionVersion: "11",
+                 routingConfig: { additionalVersionWeights: { "12": 0.5 } } } ] }
+      succeeds: { error: denied }
+    people:
+      - { at: rollBack, by: hanako, approve: true }
+      - { at: succeeds, by: taro, choose: undo, reason: no help }
+    expect:
+      inputs:
+        rollBack: { params: { functionVersion: "11" } }
+        rollBack/undo/rollForward: { params: { routingConfig: { additionalVersionWeights: { "12": 0.5 } } } }
+  - name: a timeout is doubled, silence proves nothing, and an undo sets it back
+    params: { steady: 1m }
+    answers: { aliases: {}, succeeds: {} }
+    people:
+      - { at: prolong, by: hanako, approve: true }
+      - { at: succeeds, by: taro, choose: undo, reason: no calls }
+    expect: { inputs: { prolong: { params: { timeout: 60 } }, prolong/undo/shorten: { params: { timeout: 30 } } } }
+  - name: concurrency is doubled, and an undo sets it back
+    answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
+               succeeds: { error: denied } }
+    people:
+      - { at: widen, by: hanako, approve: true }
+      - { at: succeeds, by: taro, choose: undo, reason: too much load }
+    expect:
+      inputs:
+        widen: { params: { reservedConcurrentExecutions: 10 } }
+        widen/undo/narrow: { params: { reservedConcurrentExecutions: 5 } }
+  - name: a function that was switched off stays off
+    answers: { errors: {}, throttles: { sum: 90 } }
+    expect: { outcome: handed-over, ran: [] }
+  - name: an old release is not blamed
+    answers: { settings: { timeout: 30, lastModified: "2025-12-01T08:30:00.000+0000" } }
+    expect: { outcome: handed-over, ran: [] }
+  - name: of several aliases none is guessed
+    answers: { aliases: { aliases: [ { name: live }, { name: beta } ] } }
+    expect: { outcome: refused, ran: [], message: "[live, beta]" }
+  - name: normal errors are left alone
+    answers: { errors: { average: 0.005 } }
+    expect: { outcome: no-action, ran: [] }
+  - name: the errors end while people think
+    answers: { lambda-fails: [ { holds: true }, { holds: false } ] }
+    people: [ { at: rollBack, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }

@@ -1,0 +1,135 @@
+runbook: lambda-failure-recover
+title: Recover a Lambda function that fails or is throttled
+category: batch
+owner: "@platform-sre"
+summary: >-
+  Makes one change if a person agrees, and leaves it in place: takes back a release of the last day, doubles a timeout
+  that calls run into, or doubles the reserved concurrency. Then it watches real calls. Memory, event source mappings
+  and sending dead letters again are left to a person.
+symptoms: [Lambda errors after a release, function is throttled, function times out]
+target: account
+max-duration: 45m
+lock: function/${params.name}
+premise:
+  - lambda-fails: { name: "${params.name}", alias: "${params.alias}", percent: "${params.normal}",
+                    region: "${params.region}" }
+parameters:
+  name: { type: string, pattern: "[A-Za-z0-9_-]{1,64}", description: Of the function }
+  alias: { type: string, default: "", max: 128, description: The alias that fails; empty for the only one }
+  toVersion: { type: string, optional: true, pattern: "[0-9]+", description: A version that is known to work }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+  normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
+  steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long calls must succeed at the end }
+triggers:
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/Lambda" && has(alert.labels.FunctionName) && alert.labels.metric in
+      ["Errors", "Throttles", "Duration", "IteratorAge", "DeadLetterErrors", "AsyncEventsDropped", "ConcurrentExecutions"]
+    target: ${alert.account}
+    with: { name: "${alert.labels.FunctionName}", alias: "${alert.labels.?Resource.orValue('').split(':')[?1]}",
+            region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - { id: rate, run: lambda-failures,
+      with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
+  - when: steps.rate.percent <= params.normal && steps.rate.throttled == 0
+    finish:
+      outcome: no-action
+      message: In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Look at the event source.
+  - { id: fn, run: lambda-state,
+      with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
+
+decide:
+  - set:
+      fails: steps.rate.percent > params.normal
+      version: params.toVersion.orValue(steps.fn.fallback)
+      timeout: min([steps.fn.timeout * 2, 900])
+  - set:                                  # a published version keeps its timeout; more calls that fail help nobody
+      remedy: >-
+        vars.fails && steps.fn.alias != "" && vars.version != "" ? ["version", vars.version]
+        : vars.fails && steps.fn.version == "$LATEST" && steps.fn.longest >= steps.fn.timeout && steps.fn.timeout < 900
+        ? ["timeout", string(vars.timeout)]
+        : !vars.fails && steps.fn.reserved > 0 ? ["concurrency", string(steps.fn.reserved * 2)] : []
+  - when: size(vars.remedy) == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.name} fails in ${steps.rate.percent} % of calls; ${steps.rate.throttled} were throttled. No remedy fits
+        version ${steps.fn.version} of ${steps.fn.modified}. For errors, look at its log, role and what it calls, or give
+        "toVersion". For throttles, look at the account's quota and whether somebody reserved 0 to switch it off.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.name} fails in ${steps.rate.percent} % of calls; ${steps.rate.throttled} were throttled. It runs version
+        ${steps.fn.version} of ${steps.fn.modified}, and its longest call took ${steps.fn.longest} of ${steps.fn.timeout} s.
+        It would set its ${vars.remedy[0]} to ${vars.remedy[1]}. Look at its log, and at the systems that it calls.
+
+act:
+  - id: rollBack
+    title: Point ${steps.fn.alias} at version ${vars.version}
+    when: vars.remedy[0] == "version"
+    gate: Send all calls of ${params.name}:${steps.fn.alias} to version ${vars.version}? ${steps.rate.percent} % fail now.
+    action: aws.call
+    with:
+      service: lambda
+      operation: UpdateAlias
+      region: ${params.region}
+      params:
+        functionName: ${params.name}
+        name: ${steps.fn.alias}
+        functionVersion: ${vars.version}
+        routingConfig: { additionalVersionWeights: {} }
+        revisionId: ${steps.fn.revision}  # Lambda refuses if somebody has released meanwhile
+    undo:
+      - id: rollForward
+        action: aws.call
+        with:
+          service: lambda
+          operation: UpdateAlias
+          region: ${params.region}
+          params:
+            functionName: ${params.name}
+            name: ${steps.fn.alias}
+            functionVersion: ${steps.fn.version}
+            routingConfig: { additionalVersionWeights: "${steps.fn.weights}" }
+  - id: prolong
+    title: Double the timeout
+    when: vars.remedy[0] == "timeout"
+    gate: Give ${params.name} ${vars.timeout} s in place of ${steps.fn.timeout}? Its callers and queues must wait as long.
+    action: aws.call
+    with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+            params: { functionName: "${params.name}", timeout: "${vars.timeout}" } }
+    undo:
+      - id: shorten
+        action: aws.call
+        with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+                params: { functionName: "${params.name}", timeout: "${steps.fn.timeout}" } }
+  - id: widen
+    title: Double the reserved concurrency
+    when: vars.remedy[0] == "concurrency"
+    gate: Let ${params.name} run ${steps.fn.reserved * 2} times at once? What it calls gets up to twice the load.
+    action: aws.call
+    with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+            params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved * 2}" } }
+    undo:
+      - id: narrow
+        action: aws.call
+        with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+                params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved}" } }
+
+verify:
+  - set: { changed: now }
+  - id: succeeds
+    title: Calls after the change succeed
+    action: aws.metric
+    with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}",
+            dimensions: "${steps.rate.dimensions}",
+            region: "${params.region}" }
+    until: result.points.exists(p, p.at > vars.changed) && result.value * 100.0 <= params.normal
+    every: ${min([params.steady, duration("1m")])}
+    stable: ${params.steady}
+    within: 25m
+  - finish: { outcome: done, message: "${params.name} works. Put the change into its code, and look at its dead letters." }

@@ -1,0 +1,88 @@
+test: eks-api-unreachable
+given:
+  target: { name: prod-a, eks: shop }
+  params: { steady: 5s }
+  answers:
+    around/health: {}
+    around/alerts: {}
+    around/freeze: {}
+    changes/trail: {}
+    api/readyz: { reachable: false }
+    api/cluster:
+      cluster:
+        status: ACTIVE
+        encryptionConfig: [ { provider: { keyArn: the-key } } ]
+        resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] }
+    api/key: { keyMetadata: { keyState: Enabled } }
+    before: {}
+    admit: { update: { id: u1 } }
+    admitted/update: { update: { status: Successful } }
+    existing: { error: not-found }
+    granted: { associatedAccessPolicies: [ {} ] }
+    ready: { ok: true }
+cases:
+  - name: diagnose works without the API and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: "/readyz: unreachable" }
+  - name: diagnose finds a disabled key while the API still answers
+    mode: diagnose
+    answers: { api/readyz: { ok: true }, api/key: { keyMetadata: { keyState: Disabled } } }
+    expect: { outcome: done, ran: [], message: the-key is Disabled }
+  - name: an API that is well is left alone
+    answers: { api/readyz: { ok: true } }
+    expect: { outcome: no-action, ran: [] }
+  - name: a key is saved from deletion and enabled
+    answers:
+      api/key: { keyMetadata: { keyState: PendingDeletion } }
+      enabled: { keyMetadata: { keyState: Enabled } }
+    people: [ { at: key, by: hanako, approve: true }, { at: key, by: taro, approve: true } ]
+    expect: { outcome: done, ran: [key/rescue, key/enable] }
+  - name: a network is added, and an undo leaves those from before
+    params: { networks: [198.51.100.0/24] }
+    answers: { ready: { error: denied } }
+    people:
+      - { at: admit, by: hanako, approve: true }
+      - { at: admit, by: taro, approve: true }
+      - { at: ready, by: taro, choose: undo, reason: no help }
+    expect:
+      undone: [admit]
+      inputs:
+        admit: { params: { resourcesVpcConfig: { publicAccessCidrs: [192.0.2.0/24, 198.51.100.0/24] } } }
+        admit/undo/close: { params: { resourcesVpcConfig: { endpointPublicAccess: true,
+                            publicAccessCidrs: [192.0.2.0/24] } } }
+  - name: an endpoint that was off is not opened to everybody
+    params: { networks: [198.51.100.0/24] }
+    answers:
+      api/cluster: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
+    people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
+    expect:
+      outcome: done
+      inputs:
+        admit: { params: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
+  - name: a wide network is refused
+    params: { networks: [198.50.0.0/15] }
+    expect: { outcome: refused, ran: [] }
+  - name: access ends by itself, also after the approval has expired
+    params: { rescueRole: "arn:aws:iam::111122223333:role/rescue", rescueFor: 5h }
+    people:
+      - { at: access/lend, by: hanako, approve: true }
+      - { at: access/lend, by: taro, approve: true }
+      - { at: access/work, silent: true }
+    expect: { outcome: done, ran: [access/entry, access/grant], finally: [access/revoke] }
+  - name: access that is half given is removed at once
+    params: { rescueRole: "arn:aws:iam::111122223333:role/rescue" }
+    answers: { grant: { error: denied } }
+    people: [ { at: access/lend, by: hanako, approve: true }, { at: access/lend, by: taro, approve: true } ]
+    expect: { outcome: failed, finally: [access/revoke] }
+  - name: an access entry from before is never touched
+    params: { rescueRole: "arn:aws:iam::111122223333:role/rescue" }
+    answers: { existing: {} }
+    expect: { outcome: refused, ran: [], finally: [] }
+  - name: any other cause goes to AWS Support
+    answers: { support: { caseId: case-1 } }
+    expect: { outcome: handed-over, ran: [support], message: case-1 }
+  - name: the API comes back while people think
+    params: { networks: [198.51.100.0/24] }
+    answers: { eks-api-troubled: [ { holds: true }, { holds: false } ] }
+    people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
+    expect: { outcome: no-action, ran: [] }

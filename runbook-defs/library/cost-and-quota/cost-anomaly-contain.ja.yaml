@@ -1,0 +1,40 @@
+texts: ja
+title: コスト急増の原因となったインスタンスの停止
+summary: >-
+  コスト増の内訳を示します。
+  承認後に、異常と同時期に起動した最大 20 台にタグを付けて停止し、指定したグループの拡大を抑止します。
+  ノード、グループのメンバー、本番または tasuki:keep のタグがあるものは対象外です。
+  3 日後に再確認します。
+  他のサービス・削除・予算・コミットメントは手動で対応します。
+symptoms.1: AWS の請求が急増した
+symptoms.2: 検証用インスタンスの止め忘れ
+symptoms.3: Auto Scaling が増え続ける
+parameters.anomaly: 異常の ID。空なら直近 2 週間で最大のもの
+parameters.payer: コストモニターが別アカウントにある場合、そのアカウント
+parameters.only: 見つかったうち、停止するインスタンスの ID
+parameters.group: 現在の台数を上限にする Auto Scaling グループ
+parameters.recheck: コストを再確認するまでの時間
+finish-1.message: 該当する未対応の異常はありません。サービス別の日次コストを確認してください。
+assert-1.message: >-
+  ${vars.dollars} USD の超過があり、新しいインスタンスに GuardDuty の重大な検出が ${steps.suspects.threats} 件あります。
+  停止すると証拠が失われます。
+  隔離したうえで、起動した ID に compromised-identity-contain を実行してください。
+finish-2.message: >-
+  ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
+  ここで停止できるインスタンスはありません（対象外 ${steps.suspects.spared} 台）。
+  [${steps.suspects.groups.join(", ")}] の拡大を抑止するには group を指定してください。
+  原因が別アカウントなら、payer を指定してそのアカウントで実行してください。
+finding.message: >-
+  ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
+  実行すると [${vars.names}] を停止し（対象外 ${steps.suspects.spared} 台）、[${params.group.orValue("")}] の拡大を抑止します。
+  GuardDuty の重大な検出: ${steps.suspects.threats} 件。
+  起動した人に必要かどうか確認してください。
+assert-2.message: ${size(vars.ids)} 台が見つかりました。1 回に停止できるのは 20 台までです。only で絞り込んでください。
+contain.gate: >-
+  ${vars.day} 以降の超過 ${vars.dollars} USD のため ${size(vars.ids)} 台を停止しますか？
+  EBS は残りますが、メモリ・インスタンスストア・Elastic IP 以外のパブリック IP は失われます。
+  ${vars.names}
+tag.title: インスタンスにこの実行のタグを付与
+stop.title: インスタンスを停止
+finish-3.message: ${vars.today} より後も異常が続いています。${vars.causes} を確認してください。
+finish-4.message: ${vars.today} より後の異常は報告されていません。[${vars.names}] のボリュームは削除するまで課金されます。

@@ -1,0 +1,66 @@
+test: cost-anomaly-contain
+given:
+  answers:
+    cost/anomalies:
+      anomalies:
+        - { anomalyId: planned, feedback: PLANNED_ACTIVITY, impact: { totalImpact: 9000 } }
+        - { anomalyId: small, impact: { totalImpact: 3 } }
+        - { anomalyId: gpu, anomalyStartDate: "2026-01-04T00:00:00Z", impact: { totalImpact: 812.4 },
+            rootCauses: [ { region: eu-west-1, usageType: "EU-BoxUsage:p3.8xlarge" } ] }
+    later/anomalies: { anomalies: [ { anomalyId: gpu, anomalyEndDate: "2026-01-05T00:00:00Z" } ] }
+    running:
+      reservations:
+        - instances:
+            - { instanceId: i-test, instanceType: p3.8xlarge, launchTime: now-1d, rootDeviceType: ebs }
+            - { instanceId: i-old, launchTime: now-9d, rootDeviceType: ebs }
+            - { instanceId: i-spot, launchTime: now, rootDeviceType: ebs, instanceLifecycle: spot }
+            - { instanceId: i-prod, launchTime: now, rootDeviceType: ebs,
+                tags: [ { key: Environment, value: Production } ] }
+            - { instanceId: i-node, launchTime: now, rootDeviceType: ebs, tags: [ { key: karpenter.sh/nodepool } ] }
+            - { instanceId: i-web, launchTime: now, rootDeviceType: ebs,
+                tags: [ { key: "aws:autoscaling:groupName", value: web } ] }
+    detectors: { detectorIds: [d1] }
+    threats: {}
+    stopped: {}
+    sizes: { autoScalingGroups: [ { desiredCapacity: 12, maxSize: 100 } ] }
+    capped: { autoScalingGroups: [ { maxSize: 12 } ] }
+cases:
+  - name: diagnose names what it would stop, and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], spare 4" }
+  - name: only the forgotten instance is stopped, in the region of the anomaly
+    people: [ { at: contain, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [tag, stop],
+              inputs: { stop: { region: eu-west-1, params: { instanceIds: [i-test] } } } }
+  - name: naming a production instance does not stop it
+    params: { only: [i-prod] }
+    expect: { outcome: handed-over, ran: [], message: "cap one of [web]" }
+  - name: instances under attack are kept as evidence
+    answers: { threats: { findingIds: [f1] } }
+    expect: { outcome: refused, ran: [], message: destroy evidence }
+  - name: a group is capped, and an anomaly that goes on is handed over
+    params: { only: [], group: web }
+    answers: { later/anomalies: { anomalies: [ { anomalyId: gpu, anomalyEndDate: "2026-01-07" } ] } }
+    people: [ { at: cap/lower, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [cap/lower], inputs: { cap/lower: { params: { maxSize: 12 } } } }
+  - name: an undo starts the instance, removes the tag and lifts the cap
+    params: { group: web }
+    answers: { stopped: { error: denied } }
+    people:
+      - { at: cap/lower, by: hanako, approve: true }
+      - { at: contain, by: hanako, approve: true }
+      - { at: stopped, by: taro, choose: undo, reason: it is needed }
+      - { at: stop/undo, by: taro, choose: retry, reason: start it }
+    expect:
+      outcome: failed
+      inputs:
+        stop/undo: { operation: StartInstances, region: eu-west-1, params: { instanceIds: [i-test] } }
+        tag/undo/untag: { params: { resources: [i-test] } }
+        cap/lower/undo/raise: { params: { maxSize: 100 } }
+  - name: planned cost is left alone
+    params: { anomaly: planned }
+    expect: { outcome: no-action, ran: [] }
+  - name: somebody calls it planned while people think
+    answers: { cost-unexplained: [ { holds: true }, { holds: false } ] }
+    people: [ { at: contain, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }

@@ -1,0 +1,115 @@
+runbook: cost-anomaly-contain
+title: Stop the instances behind a sudden rise in cost
+category: cost-and-quota
+owner: "@platform-sre"
+summary: >-
+  Says what costs more. If a person agrees, it tags and stops up to 20 instances that began with the anomaly, and caps
+  a group that you name. It spares nodes, members of groups, and what is tagged as production or tasuki:keep. Three days
+  later it looks again. Other services, deleting, budgets and commitments are left to a person.
+symptoms: [AWS bill jumps, forgotten test instances, Auto Scaling runs away]
+target: account
+premise:
+  - cost-unexplained: { anomaly: "${params.anomaly}", payer: "${params.payer.orValue(target.name)}" }
+parameters:
+  anomaly: { type: string, default: "", max: 100, description: Its id; empty for the largest of two weeks }
+  payer: { type: account, optional: true, description: The account with the cost monitor if that is another }
+  only: { type: list, of: string, optional: true, max: 20, description: Stop only these of the instances found }
+  group: { type: string, optional: true, max: 255, description: An Auto Scaling group to cap at its present size }
+  recheck: { type: duration, default: 3d, min: 5s, max: 7d, description: When to look at the cost again }
+triggers:
+  - source: eventbridge
+    when: alert.name == "Anomaly Detected" && alert.labels.source == "aws.ce"
+    target: ${alert.account}
+    with: { anomaly: "${alert.detail.anomalyId}" }
+    start: propose
+  - { source: cloudwatch, when: alert.labels.metric == "EstimatedCharges", target: "${alert.account}" }
+
+preflight:
+  - { id: cost, run: cost-anomaly,
+      with: { anomaly: "${params.anomaly}", payer: "${params.payer.orValue(target.name)}" } }
+  - when: size(steps.cost.found) == 0
+    finish: { outcome: no-action, message: Cost Explorer has no such open anomaly. Look at the daily cost by service. }
+  - set: { anomaly: "steps.cost.found[0]" }
+  - set:
+      dollars: int(vars.anomaly.impact.totalImpact)
+      day: vars.anomaly.anomalyStartDate.substring(0, 10)
+      causes: vars.anomaly.rootCauses.map(c, [c.linkedAccount, c.region, c.service, c.usageType].join(" ")).join("; ")
+      here: vars.anomaly.rootCauses.filter(c, c.linkedAccount in ["", target.id] && c.usageType.contains("Usage:"))
+  - set: { region: 'vars.here.map(c, c.region)[?0].orValue("")' }
+  - id: suspects
+    run: cost-suspects
+    with:
+      usage: ${vars.here.filter(c, c.region == vars.region).map(c, c.usageType)}
+      since: ${timestamp(vars.day + "T00:00:00Z") - duration("24h")}
+      region: ${vars.region}
+
+decide:
+  - set: { chosen: "steps.suspects.stoppable.filter(i, i.id in params.only.orValue([i.id]))" }
+  - set: { ids: "vars.chosen.map(i, i.id)", names: 'vars.chosen.map(i, i.text).join(", ")' }
+  - assert: steps.suspects.threats in ["0", "?"]
+    message: >-
+      ${vars.dollars} USD too much, and GuardDuty has ${steps.suspects.threats} severe findings on the new instances.
+      Stopping would destroy evidence. Isolate them, and run compromised-identity-contain for who started them.
+  - when: size(vars.ids) == 0 && !params.group.hasValue()
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. No instance can be stopped here
+        (spared: ${steps.suspects.spared}). To cap one of [${steps.suspects.groups.join(", ")}], give "group".
+        If the cause is in another account, start there with "payer".
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would stop [${vars.names}], spare
+        ${steps.suspects.spared} and cap [${params.group.orValue("")}]. Severe findings of GuardDuty:
+        ${steps.suspects.threats}. Look at who started them, and ask whether they are needed.
+  - assert: size(vars.ids) <= 20
+    message: ${size(vars.ids)} instances were found, and a run stops 20 at most. Choose some with "only".
+
+act:
+  - id: cap                               # asks first
+    when: params.group.hasValue()
+    run: group-cap
+    with: { group: "${params.group.value()}", region: "${vars.region}" }
+  - id: contain
+    when: size(vars.ids) > 0
+    gate: >-
+      Stop ${size(vars.ids)} instances, for ${vars.dollars} USD too much since ${vars.day}? EBS volumes stay; memory,
+      local disks and addresses that are not elastic are lost. ${vars.names}
+    lock: cost
+    steps:
+      - id: tag
+        title: Tag the instances with this run
+        action: aws.call
+        with: { service: ec2, operation: CreateTags, region: "${vars.region}",
+                params: { resources: "${vars.ids}", tags: [ { key: "tasuki:stopped-by", value: "${run.id}" } ] } }
+        undo:
+          - id: untag
+            action: aws.call
+            with: { service: ec2, operation: DeleteTags, region: "${vars.region}",
+                    params: { resources: "${vars.ids}", tags: [ { key: "tasuki:stopped-by" } ] } }
+      - id: stop                          # undo: started again, on a person's order
+        title: Stop the instances
+        action: aws.call
+        with: { service: ec2, operation: StopInstances, region: "${vars.region}",
+                params: { instanceIds: "${vars.ids}" } }
+      - id: stopped
+        action: aws.call
+        with: { service: ec2, operation: DescribeInstances, region: "${vars.region}", waiter: InstanceStopped,
+                params: { instanceIds: "${vars.ids}" } }
+        keep: { requests: result.requestIds }
+        timeout: 15m
+
+verify:
+  - set: { today: "string(now).substring(0, 10)" }
+  - wait: ${params.recheck}
+  - id: later
+    run: cost-anomaly
+    with: { anomaly: "${vars.anomaly.anomalyId}", payer: "${params.payer.orValue(target.name)}" }
+  - when: steps.later.found.exists(a, a.anomalyEndDate == "" || a.anomalyEndDate.substring(0, 10) > vars.today)
+    finish: { outcome: handed-over, message: "The anomaly went on after ${vars.today}. Look at ${vars.causes}." }
+  - finish:
+      outcome: done
+      message: No anomaly is reported after ${vars.today}. The volumes of [${vars.names}] cost until you delete them.

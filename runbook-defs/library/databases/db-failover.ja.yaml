@@ -1,0 +1,42 @@
+texts: ja
+title: データベースのフェイルオーバー
+summary: >-
+  RDS・Aurora・DocumentDB・Neptune が対象です。
+  ライターと最適なレプリカを調べ、承認後に 1 回だけフェイルオーバーします。
+  接続は通常 1〜2 分切れます。
+  フェイルバックはしません。
+  ElastiCache と MemoryDB は自動で切り替わるため、切り替わらない場合は手動で対応します。
+symptoms.1: データベースが応答しない
+symptoms.2: ライターがハングしている
+symptoms.3: DB 接続がタイムアウトする
+parameters.database: RDS での識別子
+parameters.kind: 識別子の種類
+parameters.region: 空なら対象のリージョン。global では切り替え先
+parameters.heir: 昇格するリーダー。空なら最適なもの
+parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）
+parameters.allowDataLoss: データ損失を許容（global でプライマリのリージョンが停止している場合）
+parameters.alarm: 障害を示す CloudWatch アラーム
+parameters.steady: 最後に available を保つべき時間
+parameters.probeSchema: 書き込みを試すデータベース。空なら試さない
+parameters.probeHost: アプリケーションの接続先（プロキシ経由の場合）
+parameters.probeLogin: 書き込み確認用のユーザーとパスワード
+global.title: 承認後にグローバルデータベースを ${params.region} へ切り替えて終了
+events.evidence: 直近 2 時間の RDS イベント
+finish-1.message: ${steps.db.name} はすでに ${steps.db.status} です。5 分後に再確認してください。
+assert-1.message: ${steps.db.name} は ${steps.db.status} です。レプリカでも同じ問題が起きるため、原因を解消してください。
+assert-2.message: ${params.database} は ${steps.db.name} のリーダーです。フェイルオーバーではなく、再起動か交換を行ってください。
+assert-3.message: >-
+  ${steps.db.name} には利用可能なレプリカがないか、指定されたレプリカを利用できません。
+  レプリカを追加するか、バックアップ（${steps.db.restorable} まで）から復元してください。
+finding.message: >-
+  ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
+  実行すると ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms、-1 は不明、許容値 ${params.maxLagMillis}）へフェイルオーバーします。
+  直近のイベント: ${steps.events.last}。
+  AWS の障害情報: ${size(steps.around.awsIssues)} 件。
+  負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。
+failover.title: ${steps.db.name} を ${steps.db.heir} へフェイルオーバー
+failover.gate: >-
+  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms）へフェイルオーバーしますか？
+  すべての接続が切れ、実行中のトランザクションはロールバックされます。
+calm.title: アラームが OK に戻るまで確認
+finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。

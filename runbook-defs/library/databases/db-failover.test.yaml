@@ -1,0 +1,114 @@
+test: db-failover
+given:
+  params: { database: orders, steady: 5s }
+  answers:
+    around/health: {}
+    around/alerts: {}
+    around/freeze: {}
+    events: {}
+    db/cluster:
+      dbClusters:
+        - { engine: aurora-postgresql, status: available, latestRestorableTime: now-3m, endpoint: orders.example,
+            port: 5432, dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
+    db/members:
+      dbInstances:
+        - { dbInstanceIdentifier: a, dbInstanceStatus: available, availabilityZone: one, promotionTier: 2 }
+        - { dbInstanceIdentifier: b, dbInstanceStatus: available, availabilityZone: one, promotionTier: 2 }
+        - { dbInstanceIdentifier: c, dbInstanceStatus: available, availabilityZone: two, promotionTier: 2 }
+        - { dbInstanceIdentifier: analytics, dbInstanceStatus: available, availabilityZone: two, promotionTier: 15 }
+        - { dbInstanceIdentifier: broken, dbInstanceStatus: failed, availabilityZone: two }
+    db/lag: { found: true, value: 18 }
+    promoted:
+      dbClusters:
+        - status: available
+          dbClusterMembers: [ { dbInstanceIdentifier: a }, { dbInstanceIdentifier: c, isClusterWriter: true } ]
+    sql.probe: { ok: true }
+    regions:
+      globalClusters:
+        - globalClusterMembers:
+            - { dbClusterArn: "arn:aws:rds:us-east-1:1:cluster:east", isWriter: true }
+            - { dbClusterArn: "arn:aws:rds:us-west-2:1:cluster:west" }
+    behind: { found: true, value: 700 }
+    switched:
+      globalClusters:
+        - status: available
+          globalClusterMembers: [ { dbClusterArn: "arn:aws:rds:us-west-2:1:cluster:west", isWriter: true } ]
+cases:
+  - name: diagnose names the best reader and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: "fail over to c, which is 18 ms behind" }
+  - name: a cluster fails over, takes a write, and its alarm ends
+    params: { alarm: slow, probeSchema: shop }
+    answers:
+      alarm-fires/alarms: { metricAlarms: [ { stateValue: ALARM } ] }
+      calm: { metricAlarms: [ { stateValue: OK } ] }
+    people: [ { at: failover, by: hanako, approve: true } ]
+    expect:
+      outcome: done
+      ran: [failover/promote]
+      inputs: { failover/promote: { params: { targetDBInstanceIdentifier: c } } }
+      states: { writable/postgres: done, calm: done }
+  - name: a Multi-AZ instance reboots onto its standby
+    params: { kind: instance, probeSchema: shop }
+    answers:
+      db/instance:
+        dbInstances:
+          - { engine: mysql, dbInstanceStatus: available, multiAZ: true, availabilityZone: one,
+              secondaryAvailabilityZone: two, latestRestorableTime: now, endpoint: { address: db.example, port: 3306 } }
+      moved: { dbInstances: [ { dbInstanceStatus: available, availabilityZone: two } ] }
+    people: [ { at: failover, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [failover/reboot], states: { writable/mysql: done } }
+  - name: an ill reader is no reason to fail over
+    params: { database: b, kind: instance }
+    answers: { db/instance: { dbInstances: [ { dbClusterIdentifier: orders } ] } }
+    expect: { outcome: refused, ran: [], message: b only reads in orders }
+  - name: a reader that is down is not promoted
+    params: { heir: broken }
+    expect: { outcome: refused, ran: [], message: no available replica }
+  - name: a failover of RDS is not disturbed
+    answers: { db/cluster: { dbClusters: [ { status: failing-over } ] } }
+    expect: { outcome: no-action, ran: [] }
+  - name: the guard refuses a reader that has fallen behind
+    answers: { db-has-heir/db/lag: { found: true, value: 5001 } }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover, by: taro, choose: abort, reason: it lags }
+    expect: { outcome: aborted, ran: [] }
+  - name: the guard refuses a second failover after one of RDS
+    answers:
+      db-has-heir/db/cluster:
+        dbClusters:
+          - { status: available, latestRestorableTime: now,
+              dbClusterMembers: [ { dbInstanceIdentifier: b, isClusterWriter: true } ] }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover, by: taro, choose: abort, reason: b writes }
+    expect: { outcome: aborted, ran: [] }
+  - name: the alarm ends while people think
+    answers: { alarm-fires: [ { holds: true }, { holds: false } ] }
+    people: [ { at: failover, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: an undo does not fail back
+    answers: { promoted: { error: denied }, db-has-heir: { holds: true } }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover/promoted, by: taro, choose: undo, reason: unreadable }
+    expect: { outcome: failed, ran: [failover/promote], undone: [] }
+  - name: diagnose says how far another region is behind
+    mode: diagnose
+    params: { kind: global, region: us-west-2 }
+    expect: { outcome: done, ran: [], message: "west, which is 700 ms behind" }
+  - name: a global database switches over without loss
+    params: { kind: global, region: us-west-2 }
+    people:
+      - { at: global/switchover, by: hanako, approve: true }
+      - { at: global/switchover, by: taro, approve: true }
+    expect: { outcome: done, ran: [global/switchover] }
+  - name: it loses data only where that is allowed
+    params: { kind: global, region: us-west-2, allowDataLoss: true }
+    people: [ { at: global/force, by: hanako, approve: true }, { at: global/force, by: taro, approve: true } ]
+    expect: { outcome: done, ran: [global/force] }
+  - name: a failure event proposes it in the region of the event
+    alert: { source: eventbridge, name: RDS DB Instance Event, account: "111122223333", region: eu-west-1,
+             detail: { EventCategories: [failure], SourceIdentifier: orders } }
+    expect: { starts: { start: propose, params: { database: orders, kind: instance, region: eu-west-1 } } }

@@ -1,0 +1,132 @@
+runbook: db-failover
+title: Fail a database over to its replica
+category: databases
+owner: "@platform-sre"
+summary: >-
+  For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over
+  once. All connections break, usually for a minute or two. It never fails back. ElastiCache and MemoryDB fail over
+  by themselves; one that is stuck is left to a person.
+symptoms: [database does not answer, writer hangs, database connections time out]
+target: account
+premise:                                  # else there is nothing to do, also once people have agreed
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  database: { type: name, description: Its identifier in RDS }
+  kind: { type: string, default: cluster, choices: [cluster, instance, global], description: What it identifies }
+  region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
+  heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best }
+  maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind }
+  allowDataLoss: { type: bool, default: false, description: For a global database whose primary region is down }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long it must be available at the end }
+  probeSchema: { type: string, default: "", description: The database in which to try a write; empty tries none }
+  probeHost: { type: string, optional: true, description: What applications connect to if that is a proxy }
+  probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
+triggers:
+  - source: cloudwatch                    # not replica lag: a replica that lags is the one not to promote
+    when: >-
+      alert.labels.namespace in ["AWS/RDS", "AWS/DocDB", "AWS/Neptune"]
+      && alert.labels.metric in ["DatabaseConnections", "CPUUtilization", "FreeableMemory", "WriteLatency"]
+      && alert.labels.?Role.orValue("") != "READER"
+    target: ${alert.account}
+    with:
+      database: '${has(alert.labels.DBClusterIdentifier) ? alert.labels.DBClusterIdentifier
+        : alert.labels.DBInstanceIdentifier}'
+      kind: '${has(alert.labels.DBClusterIdentifier) ? "cluster" : "instance"}'
+      region: ${alert.region}
+      alarm: ${alert.name}
+    start: propose
+  - source: eventbridge                   # not "failover": then RDS does it already
+    when: alert.name in ["RDS DB Cluster Event", "RDS DB Instance Event"] && "failure" in alert.detail.EventCategories
+    target: ${alert.account}
+    with:
+      database: ${alert.detail.SourceIdentifier}
+      kind: '${alert.name == "RDS DB Cluster Event" ? "cluster" : "instance"}'
+      region: ${alert.region}
+    start: propose
+
+steps:
+  - id: global
+    title: Ask, move the global database to ${params.region}, and end
+    when: params.kind == "global"
+    run: db-region-switch
+    with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
+
+  # Look.
+  - { id: around, run: preflight, with: { service: RDS } }
+  - id: db
+    run: db-state
+    with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", heir: "${params.heir}",
+            region: "${params.region}" }
+  - id: events
+    action: aws.call
+    with:
+      service: rds
+      operation: DescribeEvents
+      region: ${params.region}
+      params:
+        sourceIdentifier: ${steps.db.name}
+        sourceType: '${steps.db.isCluster ? "db-cluster" : "db-instance"}'
+        duration: 120
+    evidence: Events of RDS in the last two hours
+    keep: { last: 'max(result.events.map(e, string(e.date) + " " + e.message) + ["-"])' }
+
+  # Where a failover does not help.
+  - when: steps.db.status in ["failing-over", "rebooting"]
+    finish: { outcome: no-action,
+              message: "${steps.db.name} is ${steps.db.status} already. Look again in five minutes." }
+  - assert: '!steps.db.status.matches("storage-full|incompatible|inaccessible|stop")'
+    message: ${steps.db.name} is ${steps.db.status}. A replica would have the same trouble; mend that cause.
+  - assert: params.database in [steps.db.name, steps.db.writer]
+    message: ${params.database} only reads in ${steps.db.name}. A failover does not help; reboot or replace that reader.
+  - assert: steps.db.heir != ""
+    message: >-
+      ${steps.db.name} has no available replica, or not the one that was named. Add one, or restore the backup,
+      which reaches to ${steps.db.restorable}.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
+        ${steps.db.heir}, which is ${steps.db.lagMillis} ms behind (-1: unknown; allowed: ${params.maxLagMillis}).
+        Last event: ${steps.events.last}. Open issues of AWS: ${size(steps.around.awsIssues)}.
+        Look at slow queries and long transactions first: load follows the writer.
+
+  # Change. If the answer of RDS is lost, a person is asked, so that it never fails over twice.
+  - id: failover
+    title: Fail ${steps.db.name} over to ${steps.db.heir}
+    gate: >-
+      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagMillis} ms behind)?
+      All connections break, and open transactions are rolled back.
+    lock: database/${steps.db.name}
+    guards:                               # same writer, little lag, a backup, no modification pending
+      - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
+                       heir: "${steps.db.heir}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}" }
+    run: db-promote
+    with:
+      database: ${steps.db.name}
+      isCluster: ${steps.db.isCluster}
+      writer: ${steps.db.writer}
+      heir: '${steps.db.engine == "mysql" ? "" : steps.db.heir}'    # a cluster of RDS for MySQL chooses by itself
+      steady: ${params.steady}
+      region: ${params.region}
+
+  # Verify.
+  - id: writable
+    when: params.probeSchema != ""
+    run: db-writable
+    with: { engine: "${steps.db.engine}", host: "${params.probeHost.orValue(steps.db.host)}", port: "${steps.db.port}",
+            schema: "${params.probeSchema}", login: "${params.probeLogin}" }
+  - id: calm
+    title: The alarm is OK again
+    when: params.alarm != "" && params.database == steps.db.name    # one on the old writer says nothing now
+    action: aws.call
+    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
+            params: { alarmNames: ["${params.alarm}"] } }
+    keep: { states: "result.metricAlarms.map(a, a.stateValue)" }
+    until: result.states == ["OK"]
+    within: 20m
+  - finish:
+      outcome: done
+      message: ${steps.db.name} has failed over. Restart clients that still write to ${steps.db.writer}.

@@ -1,0 +1,41 @@
+texts: ja
+title: 削除・変更されたネットワークルールの復元
+summary: >-
+  セキュリティグループ・ネットワーク ACL・ルートテーブルの 1 つを、正常時の AWS Config の記録と比較します。
+  失われたルールを復元してから、ACL に追加された拒否ルールを削除します。
+  ルールごとに承認を求め、却下されると先の変更も切り戻します。
+  その他の追加ルールは残します。
+  NetworkPolicy と原因リソースの特定は手動で対応します。
+symptoms.1: 変更後に接続がタイムアウトする
+symptoms.2: セキュリティグループのルールが消えた
+symptoms.3: ルートがない
+symptoms.4: ネットワーク ACL で遮断される
+parameters.resource: グループ・ACL・ルートテーブルの ID
+parameters.goodAt: 通信できていた時刻（7 日以内）
+parameters.only: この文字列（ポートなど）を含むルールに限定
+parameters.region: リージョン。空なら対象のリージョン
+parameters.port: 最後の確認に使う TCP ポート
+parameters.host: 最後にワーカーから接続を確認するホスト
+parameters.between: Reachability Analyzer で確認する送信元と宛先（インスタンスまたは ENI）
+assert-1.message: ${params.goodAt} は過去 7 日以内ではありません。
+assert-2.message: between には送信元と宛先の両方を指定してください。
+assert-3.message: >-
+  AWS Config を参照できないか、${params.goodAt} 時点の ${params.resource} の記録がありません。
+  CloudTrail を基に手動で復元してください。
+  直近の変更: ${steps.changes.latest}。
+finish-1.message: >-
+  ${params.resource} で ${params.goodAt} 以降に失われたルールはありません。
+  追加されたルール [${steps.drift.added.join(", ")}]、経路の反対側、ゲートウェイ、NetworkPolicy を確認してください。
+assert-4.message: >-
+  ${params.resource} では [${vars.rules.join(", ")}] が失われています。
+  インターネットに開放できるのは 80 と 443 だけのため、[${vars.wideOpen.join(", ")}] は復元しません。
+  only で他のルールを選んでください。
+finding.message: >-
+  ${params.goodAt} 以降、${params.resource} では [${steps.drift.lost.join(", ")}] が失われ、[${steps.drift.added.join(", ")}] が追加されました。
+  実行すると失われたルールを復元し、追加された拒否ルールを削除します。
+  意図した変更かどうか確認してください: ${steps.changes.latest}。
+assert-5.message: ${size(vars.rules)} 件の差分があります。1 回に復元できるのは 10 件までです。only で絞り込んでください。
+record.evidence: ${params.resource} の変更者と変更内容
+restored.message: ${params.resource} に差分が残っています。設定を戻す自動処理がないか確認してください。
+finish-2.message: 'ルールは復元しましたが、経路は不通のままです: ${steps.analyzer.why.orValue('''')}'
+finish-3.message: ${params.resource} のルールを復元しました。IaC で管理している場合は、次の適用で消えないようコードも修正してください。

@@ -1,0 +1,145 @@
+runbook: network-path-restore
+title: Put back a network rule that was removed or changed
+category: network
+owner: "@platform-sre"
+summary: >-
+  Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Puts back
+  what is missing, then removes new denials of an ACL. It asks for each rule; a no undoes the earlier ones. Other new
+  rules stay. NetworkPolicies, and finding the resource that blocks a path, are left to a person.
+symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
+target: account
+max-duration: 45m
+lock: network/${params.resource}
+premise:
+  - network-drifted: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
+                       region: "${params.region}" }
+parameters:
+  resource: { type: string, pattern: "(sg|acl|rtb)-[0-9a-f]{8,17}", description: "The group, ACL or route table" }
+  goodAt: { type: timestamp, description: A time in the last seven days at which the path worked }
+  only: { type: string, default: "", max: 100, description: Only rules that contain this text such as a port }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+  port: { type: int, default: 443, min: 1, max: 65535, description: The TCP port for the two checks at the end }
+  host: { type: string, optional: true, description: What the worker must be able to connect to at the end }
+  between: { type: list, of: string, default: [], max: 2,
+             description: Source and destination (instances or interfaces) for Reachability Analyzer }
+triggers:
+  - source: eventbridge                   # not calls that failed, nor Tasuki's own
+    when: >-
+      alert.labels.eventName in ["RevokeSecurityGroupIngress", "RevokeSecurityGroupEgress", "ModifySecurityGroupRules",
+      "DeleteRoute", "ReplaceRoute", "CreateNetworkAclEntry", "ReplaceNetworkAclEntry", "DeleteNetworkAclEntry"]
+      && alert.labels.eventSource == "ec2.amazonaws.com" && !has(alert.detail.errorCode)
+      && !alert.detail.?userIdentity.?sessionContext.?sourceIdentity.orValue("").startsWith("approved-by=")
+    target: ${alert.account}
+    with:
+      resource: >-
+        ${[alert.detail.requestParameters].map(p, p.?groupId.or(p.?routeTableId).or(p.?networkAclId)
+        .or(p.?ModifySecurityGroupRulesRequest.?GroupId).orValue(""))[0]}
+      goodAt: ${timestamp(string(alert.detail.eventTime)) - duration("1m")}
+      region: ${alert.region}
+    start: propose
+
+preflight:
+  - assert: params.goodAt <= run.started && params.goodAt >= run.started - duration("168h")
+    message: ${params.goodAt} is not within the last seven days.
+  - assert: size(params.between) != 1
+    message: Give "between" both a source and a destination.
+  - id: drift
+    run: network-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
+            region: "${params.region}" }
+  - { id: changes, run: recent-changes,
+      with: { resource: "${params.resource}", window: 7d, region: "${params.region}" } }
+
+decide:
+  - assert: steps.drift.recorded
+    message: >-
+      action: aws.call
+      with: { service: Config, operation: cannot,
+              params: be read, or has no record of ${params.resource} at ${params.goodAt}. }
+      Restore it by hand from CloudTrail; its last change: ${steps.changes.latest}.
+  - set:
+      rules: steps.drift.lost + steps.drift.denials    # adding comes before removing
+      wideOpen: >-                        # an ACL has no state, and needs such entries for answers
+        steps.drift.lost.filter(r, params.resource.startsWith("sg-") && r.matches("^in .*/[0-6]$")
+        && !r.matches("^in tcp (80 80|443 443) "))
+  - when: size(vars.rules) == 0
+    finish:
+      outcome: no-action
+      message: >-
+        ${params.resource} has lost no rule since ${params.goodAt}. Look at its new ones [${steps.drift.added.join(", ")}],
+        at the other end of the path, at gateways and at NetworkPolicies.
+  - assert: size(vars.wideOpen) == 0
+    message: >-
+      ${params.resource} has lost [${vars.rules.join(", ")}]. Tasuki opens only ports 80 and 443 to the internet,
+      so not [${vars.wideOpen.join(", ")}]. Choose other rules with "only".
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Since ${params.goodAt}, ${params.resource} has lost [${steps.drift.lost.join(", ")}] and gained
+        [${steps.drift.added.join(", ")}]. It would put back what is lost and remove new denials.
+        Look at whether the change was meant: ${steps.changes.latest}.
+  - assert: size(vars.rules) <= 10
+    message: ${size(vars.rules)} rules differ, and a run restores ten at most. Choose some with "only".
+
+protect:
+  - id: record
+    action: aws.call
+    with:
+      service: cloudtrail
+      operation: LookupEvents
+      region: ${params.region}
+      params:
+        startTime: ${params.goodAt}
+        lookupAttributes: [ { attributeKey: ResourceName, attributeValue: "${params.resource}" } ]
+    evidence: Who changed ${params.resource}, and how
+    keep: { count: size(result.events) }
+
+act:
+  - id: each                              # each of these blocks asks first, and can be undone
+    foreach: { in: vars.rules, as: rule, max: 10 }
+    steps:
+      - id: permission
+        when: params.resource.startsWith("sg-")
+        run: security-rule-restore
+        with: { group: "${params.resource}", rule: "${rule}", change: "${steps.changes.latest}",
+                region: "${params.region}" }
+      - id: entry
+        when: params.resource.startsWith("acl-")
+        run: acl-entry-restore
+        with: { acl: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
+                change: "${steps.changes.latest}", region: "${params.region}" }
+      - id: route
+        when: params.resource.startsWith("rtb-")
+        run: route-restore
+        with: { table: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
+                change: "${steps.changes.latest}", region: "${params.region}" }
+
+verify:
+  - wait: 5s                              # EC2 shows a change a moment late
+  - id: after
+    run: network-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
+            region: "${params.region}" }
+  - id: restored
+    assert: steps.drift.lost.all(r, r in steps.after.present) && !steps.drift.denials.exists(r, r in steps.after.present)
+    message: ${params.resource} still differs. Look for an automation that changes it back.
+    on-failure: hold
+  - id: analyzer
+    when: size(params.between) == 2
+    run: path-reachable
+    with: { source: "${params.between[0]}", destination: "${params.between[1]}", port: "${params.port}",
+            region: "${params.region}" }
+  - when: "!steps.analyzer.open.orValue(true)"
+    finish: { outcome: handed-over,
+              message: "The rules are back, but the path is not: ${steps.analyzer.why.orValue('')}" }
+  - id: connects
+    when: params.host.hasValue()
+    action: tcp.probe
+    with: { host: "${params.host.value()}", port: "${params.port}" }
+    until: result.ok
+    within: 5m
+  - finish:
+      outcome: done
+      message: ${params.resource} has its rules back. If code manages it, mend the code, or its next run removes them.

@@ -1,0 +1,36 @@
+texts: ja
+title: 漏えいしたアクセスキー・ユーザー・ロールの封じ込め
+summary: >-
+  ID の操作履歴を保全します。
+  その後、都度承認を得て、キーの無効化、ロールのセッションの取り消し、全操作の拒否を行います。
+  何も削除せず、封じ込めは人が解除するまで残ります。
+  ルートユーザー・Identity Center・SCP・Kubernetes RBAC・攻撃者が作成したものの除去は手動で対応します。
+symptoms.1: アクセスキーが漏えいした
+symptoms.2: 不明なアドレスからの API 呼び出し
+symptoms.3: ロールの認証情報が盗まれた
+parameters.identity: user/名前、role/名前、root のいずれか。空ならキーの所有者
+parameters.key: 漏えいしたアクセスキーの ID
+parameters.denyAll: 常に ID の全操作を拒否する
+parameters.region: 使用されたリージョン。空なら対象のリージョン
+parameters.watch: その後の呼び出しを監視する時間
+finish-1.message: >-
+  ${params.identity} には IAM ポリシーを設定できません。
+  ルートユーザーはパスワードと MFA を変更し、キーを無効化して AWS サポートに連絡してください。
+  Identity Center ではユーザーを無効化し、セッションを終了して、許可セットで拒否してください。
+finding.message: >-
+  過去 7 日間に ${steps.who.arn} ${params.key} は [${steps.did.addresses}] から使用され、[${steps.did.changes}] を実行しました。
+  実行時の対応は、キーの無効化: ${vars.hasKey}、セッションの取り消し: ${vars.revoke}、全操作の拒否: ${vars.denyAll} です。
+  自組織のシステムも止まるため、どのアドレスが自組織のものか確認してください。
+  履歴を読み切れなかったリージョン: [${steps.did.unread}]。
+deactivate.title: ${params.key} を無効化
+deactivate.gate: ${steps.who.name} の ${params.key} を無効化しますか？[${steps.did.addresses}] のすべてで使えなくなります。
+revoke.title: ${steps.who.name} のセッションを取り消し
+revoke.gate: ${steps.who.arn} の全セッションを取り消しますか？使用中の Pod とインスタンスは認証情報を再取得するまで失敗します。
+deny.title: ${steps.who.name} の全操作を拒否
+deny.gate: '${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。実行された操作: [${steps.did.changes}]。'
+finish-2.message: ${steps.who.arn} のセッションと他の認証情報はまだ使えます。
+finish-3.message: 'まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。'
+finish-4.message: >-
+  ${steps.who.arn} ${params.key} を封じ込めました。
+  漏えい経路を塞ぎ、[${steps.did.changes}] などの操作を全リージョンで確認してください。
+  監視しきれなかったリージョン: [${steps.later.unread.orValue("*")}]。

@@ -1,0 +1,84 @@
+test: compromised-identity-contain
+given:
+  params: { key: AKIAIOSFODNN7EXAMPLE }
+  answers:
+    holder: { userName: ci }
+    who/user: { user: { arn: "arn:aws:iam::111122223333:user/ci" } }
+    who/role: { role: { arn: "arn:aws:iam::111122223333:role/apps/api" } }
+    did/regions.0/calls: { events: [ { eventName: RunInstances,
+                           cloudTrailEvent: '{"sourceIPAddress": "203.0.113.9"}' } ] }
+    later/regions.0/calls: { events: [ { eventName: RunInstances, cloudTrailEvent: '{"errorCode": "AccessDenied"}' } ] }
+    access-key-active/keys: { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
+    identity-untouchable/caller: { account: "111122223333", arn: "arn:aws:sts::111122223333:assumed-role/tasuki/run" }
+    inactive: { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
+    simulated: { evaluationResults: [ { evalDecision: explicitDeny } ] }
+cases:
+  - name: diagnose says what the key did, and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: "from [203.0.113.9] for [RunInstances]" }
+  - name: a key is deactivated
+    people: [ { at: deactivate, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [deactivate], inputs: { deactivate: { user: ci } } }
+  - name: a key that made a session gets its user denied, and later calls are noticed
+    answers:
+      did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] }
+      later/regions.0/calls: { events: [ { eventName: CreateUser, cloudTrailEvent: "{}" } ] }
+    people:
+      - { at: deactivate, by: hanako, approve: true }
+      - { at: deny, by: hanako, approve: true }
+      - { at: deny, by: taro, approve: true }
+    expect: { outcome: handed-over, ran: [deactivate, deny], message: "still succeed: CreateUser" }
+  - name: without CloudTrail it asks to deny everything, and a no keeps the key inactive
+    answers: { did/regions.0/calls: { error: denied } }
+    people:
+      - { at: deactivate, by: hanako, approve: true }
+      - { at: deny, by: hanako, approve: false, reason: payments use it }
+    expect: { outcome: handed-over, ran: [deactivate], undone: [] }
+  - name: the sessions of a role are revoked
+    params: { identity: role/api, key: "" }
+    people: [ { at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true } ]
+    expect: { outcome: done, ran: [revoke] }
+  - name: an undo frees user and key only on a person's order
+    params: { denyAll: true }
+    answers: { simulated: { error: denied } }
+    people:
+      - { at: deactivate, by: hanako, approve: true }
+      - { at: deny, by: hanako, approve: true }
+      - { at: deny, by: taro, approve: true }
+      - { at: denied/simulated, by: taro, choose: undo, reason: false alarm }
+      - { at: deny/undo, by: taro, choose: retry, reason: free it }
+      - { at: deactivate/undo, by: taro, choose: retry, reason: free it }
+    expect:
+      undone: [deny, deactivate]
+      inputs: { deactivate/undo: { accessKeyId: AKIAIOSFODNN7EXAMPLE, user: ci } }
+  - name: an undo gives a role its sessions back
+    params: { identity: role/api, key: "" }
+    answers: { simulated: { error: denied } }
+    people:
+      - { at: revoke, by: hanako, approve: true }
+      - { at: revoke, by: taro, approve: true }
+      - { at: denied/simulated, by: taro, choose: undo, reason: false alarm }
+      - { at: revoke/undo, by: taro, choose: retry, reason: free it }
+    expect: { undone: [revoke] }
+  - name: the guard refuses Tasuki's own role
+    params: { identity: role/tasuki, key: "" }
+    answers: { who/role: { role: { arn: "arn:aws:iam::111122223333:role/ops/tasuki" } } }
+    people:
+      - { at: revoke, by: hanako, approve: true }
+      - { at: revoke, by: taro, approve: true }
+      - { at: revoke, by: taro, choose: abort, reason: our own }
+    expect: { outcome: aborted, ran: [] }
+  - name: the key of another user is refused
+    params: { identity: user/hanako }
+    expect: { outcome: refused, ran: [], message: belongs to ci }
+  - name: root is left to a person
+    params: { identity: root }
+    expect: { outcome: handed-over, ran: [] }
+  - name: somebody deactivates the key while people think
+    answers: { access-key-active: [ { holds: true }, { holds: false } ] }
+    people: [ { at: deactivate, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: a key that AWS found in public proposes it
+    alert: { source: health, name: AWS_RISK_CREDENTIALS_EXPOSED, account: "111122223333",
+             labels: { entity: AKIAIOSFODNN7EXAMPLE } }
+    expect: { starts: { start: propose, params: { key: AKIAIOSFODNN7EXAMPLE } } }

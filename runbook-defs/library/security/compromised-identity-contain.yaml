@@ -1,0 +1,122 @@
+runbook: compromised-identity-contain
+title: Contain a stolen access key, user or role
+category: security
+owner: "@platform-sre"
+summary: >-
+  Saves what the identity did. Then, asking each time, it deactivates the key, revokes a role's sessions, or denies
+  the identity everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center,
+  SCPs, Kubernetes RBAC and removing what the attacker made are left to a person.
+symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
+target: account
+max-duration: 6h
+premise:
+  - access-key-active: { key: "${params.denyAll ? '' : params.key}" }
+parameters:
+  identity: { type: string, default: "", pattern: "(root|(user|role)/[A-Za-z0-9+=,.@_-]{1,64})?",
+              description: "user/NAME, role/NAME or root; empty for the user of the key" }
+  key: { type: string, default: "", pattern: "(A[KS]IA[A-Z0-9]{12,124})?",
+         description: The id of the stolen access key }
+  denyAll: { type: bool, default: false, description: Deny the identity everything even where less would do }
+  region: { type: string, default: "", max: 30, description: Where it was used; empty for the target's region }
+  watch: { type: duration, default: 1h, min: 5s, max: 4h, description: How long to watch for further calls }
+triggers:
+  - source: guardduty
+    when: >-
+      alert.labels.userType in ["IAMUser", "AssumedRole", "Root"] && (alert.name.startsWith("UnauthorizedAccess:IAMUser/")
+      || alert.name in ["CredentialAccess:IAMUser/AnomalousBehavior", "Persistence:IAMUser/AnomalousBehavior",
+      "AttackSequence:IAM/CompromisedCredentials", "Policy:IAMUser/RootCredentialUsage"])
+    target: ${alert.account}
+    with:
+      identity: >-
+        ${alert.labels.userType == "Root" ? "root"
+        : (alert.labels.userType == "IAMUser" ? "user/" : "role/") + alert.labels.userName}
+      key: ${alert.labels.?accessKeyId}
+      region: ${alert.region}
+    start: propose
+  - source: health
+    when: alert.name == "AWS_RISK_CREDENTIALS_EXPOSED"
+    target: ${alert.account}
+    with: { key: "${alert.labels.entity}" }
+    start: propose
+
+preflight:
+  - when: params.identity.matches("^root$|^role/AWSReservedSSO_")
+    finish:
+      outcome: handed-over
+      message: >-
+        No IAM policy can be put on ${params.identity}. For root, change password and MFA, deactivate its keys and call
+        action: aws.call
+        with: { service: Support., operation: In,
+                params: Identity Center, disable the user, end their sessions and deny them in the permission set. }
+  - { id: who, run: identity-state, with: { identity: "${params.identity}", key: "${params.key}" } }
+  - id: did
+    run: identity-activity
+    with: { key: "${params.key}", arn: "${steps.who.arn}", since: "${run.started - duration('168h')}",
+            region: "${params.region}" }
+
+decide:
+  - set:                                  # a user's sessions and new credentials outlive the key that made them
+      hasKey: steps.who.lastingKey != ""
+      denyAll: >-
+        params.denyAll
+        || (!steps.who.isRole && (steps.who.lastingKey == "" || steps.did.madeCredentials || steps.did.unread != ""))
+  - set: { revoke: steps.who.isRole && !vars.denyAll, mark: '"at-" + string(int(run.started))' }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        In seven days ${steps.who.arn} ${params.key} was used from [${steps.did.addresses}] for [${steps.did.changes}].
+        It would deactivate the key: ${vars.hasKey}; revoke sessions: ${vars.revoke}; deny everything: ${vars.denyAll}.
+        Look at which addresses are yours, since those systems stop too. Regions not fully read: [${steps.did.unread}].
+
+act:                                      # an undo of these waits for a person's order
+  - lock: identity/${steps.who.name}
+    guards:
+      - identity-untouchable: { arn: "${steps.who.arn}" }
+    steps:
+      - id: deactivate
+        title: Deactivate ${params.key}
+        when: vars.hasKey
+        gate: Deactivate ${params.key} of ${steps.who.name}? It stops working for all of [${steps.did.addresses}].
+        action: aws.iam.deactivate-access-key
+        with: { accessKeyId: "${steps.who.lastingKey}", user: "${steps.who.name}" }
+      - id: revoke
+        title: Revoke the sessions of ${steps.who.name}
+        when: vars.revoke
+        gate: Revoke all sessions of ${steps.who.arn}? Its pods and instances fail until they get new credentials.
+        action: aws.iam.contain-principal
+        with: { principal: "${steps.who.arn}", incident: "${vars.mark}", mode: sessions }
+      - id: deny
+        title: Deny ${steps.who.name} everything
+        when: vars.denyAll
+        gate:
+          ask: Deny ${steps.who.arn} everything? All that uses it stops. It was used for [${steps.did.changes}].
+          on-denied: continue             # the key stays inactive
+        action: aws.iam.contain-principal
+        with: { principal: "${steps.who.arn}", incident: "${vars.mark}", mode: all }
+
+verify:
+  - set: { contained: now }
+  - id: inactive
+    when: vars.hasKey
+    action: aws.call
+    with: { service: iam, operation: ListAccessKeys, params: { userName: "${steps.who.name}" } }
+    until: '!result.accessKeyMetadata.exists(k, k.accessKeyId == params.key && k.status == "Active")'
+    within: 5m
+  - when: vars.denyAll && state.deny != "done"
+    finish: { outcome: handed-over, message: "The sessions and other credentials of ${steps.who.arn} still work." }
+  - { id: denied, when: vars.denyAll || vars.revoke, run: identity-denied, with: { arn: "${steps.who.arn}" } }
+  - wait: ${params.watch}
+  - id: later                             # IAM needs a moment to reach all regions
+    when: params.key != "" || !steps.who.isRole    # CloudTrail cannot list the calls of a whole role
+    run: identity-activity
+    with: { key: "${vars.denyAll && !steps.who.isRole ? '' : params.key}", arn: "${steps.who.arn}",
+            since: "${min([vars.contained + duration('1m'), vars.contained + params.watch])}", region: "${params.region}" }
+  - when: size(steps.later.succeeded.orValue([])) > 0
+    finish: { outcome: handed-over, message: "Calls still succeed: ${steps.later.succeeded.orValue([]).join(', ')}." }
+  - finish:
+      outcome: done
+      message: >-
+        ${steps.who.arn} ${params.key} is contained. Close the leak, and review what it did in all regions, such as
+        [${steps.did.changes}]. Regions not fully watched: [${steps.later.unread.orValue("*")}].

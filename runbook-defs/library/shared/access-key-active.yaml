@@ -1,0 +1,15 @@
+guard: access-key-active
+title: The access key is still active
+parameters:
+  key: { type: string, description: Its id; the guard holds for a temporary key and for none }
+steps:
+  - when: params.key.startsWith("AKIA")
+    steps:
+      - id: holder
+        action: aws.call
+        with: { service: iam, operation: GetAccessKeyLastUsed, params: { accessKeyId: "${params.key}" } }
+      - id: keys
+        action: aws.call
+        with: { service: iam, operation: ListAccessKeys, params: { userName: "${steps.holder.userName}" } }
+      - assert: steps.keys.accessKeyMetadata.exists(k, k.accessKeyId == params.key && k.status == "Active")
+        message: ${params.key} is inactive already. Sessions made with it work until its user is denied everything.

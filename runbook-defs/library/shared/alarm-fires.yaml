@@ -1,0 +1,14 @@
+guard: alarm-fires
+title: The CloudWatch alarm is not back to OK
+parameters:
+  alarm: { type: string, max: 255, description: Its name; without one the guard holds }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: alarms
+    when: params.alarm != ""
+    action: aws.call
+    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
+            params: { alarmNames: ["${params.alarm}"] } }
+    keep: { over: 'result.metricAlarms.exists(a, a.stateValue == "OK")' }    # what is dead sends no data
+  - assert: "!steps.alarms.over.orValue(false)"
+    message: The alarm ${params.alarm} is OK again.

@@ -1,0 +1,32 @@
+block: audit-delivers
+title: Wait until the recorder works and the trail has delivered anew
+parameters:
+  trail: { type: string, description: Name or ARN; empty for none }
+  digest: { type: bool, description: Also wait for the hourly digest }
+  recorder: { type: string, description: Its name; empty for none }
+  since: { type: timestamp, description: Only later deliveries count }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: recording
+    when: params.recorder != ""
+    action: aws.call
+    with: { service: config, operation: DescribeConfigurationRecorderStatus, region: "${params.region}",
+            params: { configurationRecorderNames: ["${params.recorder}"] } }
+    until: result.configurationRecordersStatus.exists(r, r.recording && r.lastStatus.upperAscii() == "SUCCESS")
+    within: 20m
+  - id: logFile
+    when: params.trail != ""
+    action: aws.call
+    with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
+            params: { name: "${params.trail}" } }
+    until: result.isLogging && result.latestDeliveryTime > params.since && result.latestDeliveryError == ""
+    within: 20m
+  - id: digestFile
+    when: params.trail != "" && params.digest
+    action: aws.call
+    with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
+            params: { name: "${params.trail}" } }
+    until: result.latestDigestDeliveryTime > params.since
+    give-up: { when: "!result.isLogging", message: The trail was stopped again. Contain who does that first. }
+    every: 2m
+    within: 75m

@@ -1,0 +1,55 @@
+block: cost-suspects
+title: Find the instances behind a rise in cost
+parameters:
+  usage: { type: list, of: string, description: "Usage types, such as APN1-BoxUsage:p3.8xlarge" }
+  since: { type: timestamp, description: Only instances that were started later }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: running
+    when: params.usage.exists(u, u.contains("Usage:"))
+    action: aws.call
+    with:
+      service: ec2
+      operation: DescribeInstances
+      region: ${params.region}
+      limit: 500
+      params:
+        filters:
+          - { name: instance-state-name, values: [running] }
+          - { name: instance-type, values: "${params.usage.filter(u, u.contains('Usage:')).map(u, u.split(':')[1])}" }
+    evidence: The running instances of the types that cost more
+    keep:                                 # spared: what cannot be stopped, would be replaced, is production or is to stay
+      recent: >-
+        flatten(result.reservations.map(r, r.instances)).filter(i, i.launchTime >= params.since).map(i, {
+        "id": i.instanceId,
+        "text": ([i.instanceId, i.instanceType] + i.tags.filter(t, t.key == "Name").map(t, t.value)).join(" "),
+        "group": i.tags.filter(t, t.key == "aws:autoscaling:groupName").map(t, t.value).join(""),
+        "spared": string(i.instanceLifecycle != "" || i.rootDeviceType != "ebs" || i.tags.exists(t,
+        t.key.matches("^(aws:(autoscaling|ec2:fleet|eks|elasticmapreduce)|kubernetes.io/|karpenter|tasuki:(keep|protected))")
+        || (t.key.matches("(?i)env|stage") && t.value.matches("(?i)^(prod|prd|live)"))))})
+  - set: { recent: "steps.running.recent.orValue([])" }
+  - when: size(vars.recent) > 0
+    on-failure: continue                  # GuardDuty is optional
+    steps:
+      - id: detectors
+        action: aws.call
+        with: { service: guardduty, operation: ListDetectors, region: "${params.region}" }
+      - id: threats
+        when: size(steps.detectors.detectorIds.orValue([])) > 0
+        action: aws.call
+        with:
+          service: guardduty
+          operation: ListFindings
+          region: ${params.region}
+          params:
+            detectorId: ${steps.detectors.detectorIds.orValue([]).join("")}
+            findingCriteria:
+              criterion:
+                resource.instanceDetails.instanceId: { equalsValue: "${chunks(vars.recent.map(i, i.id), [50])[0]}" }
+                service.archived: { equalsValue: ["false"] }
+                severity: { greaterThanOrEqual: 7 }
+outputs:
+  stoppable: vars.recent.filter(i, i.spared == "false")
+  spared: size(vars.recent.filter(i, i.spared == "true"))
+  groups: distinct(vars.recent.map(i, i.group)).filter(g, g != "")
+  threats: steps.threats.findingIds.optMap(ids, string(size(ids))).orValue("?")

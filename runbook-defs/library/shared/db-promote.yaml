@@ -1,0 +1,53 @@
+block: db-promote
+title: Fail a database over once, and wait for the new writer
+summary: The caller gives the gate, the lock and the guard db-has-heir.
+parameters:
+  database: { type: name, description: Its identifier }
+  isCluster: { type: bool, description: The identifier is that of a cluster }
+  writer: { type: string, description: The writer before; of an instance its zone }
+  heir: { type: string, description: The reader to promote; empty lets RDS choose }
+  steady: { type: duration, description: How long it must be available at the end }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - when: params.isCluster
+    steps:
+      - id: promote
+        title: Fail over the cluster ${params.database}
+        action: aws.call
+        with:
+          service: rds
+          operation: FailoverDBCluster
+          region: ${params.region}
+          params:
+            dbClusterIdentifier: ${params.database}
+            targetDBInstanceIdentifier: ${optional.ofNonZeroValue(params.heir)}
+        undo: { none: Failing back is another outage and so a new run. }
+      - id: promoted
+        title: Another member writes, and ${params.writer} is a reader
+        action: aws.call
+        with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
+                params: { dbClusterIdentifier: "${params.database}" } }
+        keep: { status: "result.dbClusters[0].status", members: "result.dbClusters[0].dbClusterMembers" }
+        until: >-
+          result.status in ["available", "backing-up", "storage-optimization"] && result.members.exists(m, m.isClusterWriter)
+          && result.members.exists(m, !m.isClusterWriter && m.dbInstanceIdentifier == params.writer)
+        every: 10s
+        stable: ${params.steady}
+        within: 30m
+  - when: "!params.isCluster"
+    steps:
+      - id: reboot                        # also applies parameters that wait for a reboot
+        title: Reboot ${params.database} onto its standby
+        action: aws.call
+        with: { service: rds, operation: RebootDBInstance, region: "${params.region}",
+                params: { dbInstanceIdentifier: "${params.database}", forceFailover: true } }
+        undo: { none: Failing back is another outage and so a new run. }
+      - id: moved                         # RDS shows the new zone some minutes late
+        title: ${params.database} is available outside ${params.writer}
+        action: aws.call
+        with: { service: rds, operation: DescribeDBInstances, region: "${params.region}",
+                params: { dbInstanceIdentifier: "${params.database}" } }
+        keep: { status: "result.dbInstances[0].dbInstanceStatus", zone: "result.dbInstances[0].availabilityZone" }
+        until: result.status in ["available", "backing-up", "storage-optimization"] && result.zone != params.writer
+        stable: ${params.steady}
+        within: 30m

@@ -1,0 +1,19 @@
+texts: ja
+title: Aurora グローバルデータベースのライターを別リージョンへ切り替え
+summary: 承認後に切り替え、実行を終了します。切り替え元は停止している可能性があるため、切り替え先のリージョンを指定します。
+parameters.database: グローバルクラスター
+parameters.allowDataLoss: 旧プライマリとの同期を待たない
+parameters.region: 切り替え先のリージョン
+regions.evidence: 切り替え前のメンバー
+assert-1.message: ${params.database} はすでに切り替え中です。
+assert-2.message: ライターは ${steps.regions.writer} です。昇格させるセカンダリのリージョンを region に指定してください。
+finding.message: >-
+  ライターは ${steps.regions.writer} です。
+  実行すると ${steps.regions.heir}（遅延 ${steps.behind.millis} ms）を昇格します。
+  アプリケーションから到達できるか、エンジンのバージョンが同じかを確認してください。
+switchover.gate: ${steps.regions.heir} をライターにしますか？同期（遅延 ${steps.behind.millis} ms）が終わるまで書き込みは止まります。
+switchover.undo: 切り戻しは別の実行で行います。
+force.gate: 未反映の書き込み（遅延 ${steps.behind.millis} ms）を失っても ${steps.regions.heir} をライターにしますか？
+force.undo: 未反映の書き込みは失われます。
+switched.evidence: 切り替え後のメンバー
+finish-1.message: ${steps.regions.heir} がライターになりました。リージョンのエンドポイントを使うクライアントは接続先を変更してください。

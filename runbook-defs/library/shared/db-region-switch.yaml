@@ -1,0 +1,68 @@
+block: db-region-switch
+title: Move the writer of an Aurora global database to another region
+summary: Asks, switches, and ends the run. Give the region that takes over, since the other one may be down.
+parameters:
+  database: { type: name, description: The global cluster }
+  allowDataLoss: { type: bool, description: Do not wait for the old primary }
+  region: { type: string, description: The region that takes over }
+steps:
+  - id: regions
+    action: aws.call
+    with: { service: rds, operation: DescribeGlobalClusters, region: "${params.region}",
+            params: { globalClusterIdentifier: "${params.database}" } }
+    evidence: The members before the switch
+    keep:
+      busy: result.globalClusters[0].failoverState.status != ""
+      writer: result.globalClusters[0].globalClusterMembers.filter(m, m.isWriter).map(m, m.dbClusterArn).join("")
+      heir: >-
+        result.globalClusters[0].globalClusterMembers
+        .filter(m, !m.isWriter && m.dbClusterArn.split(":")[3] == params.region).map(m, m.dbClusterArn).join("")
+  - assert: "!steps.regions.busy"
+    message: ${params.database} is switching already.
+  - assert: steps.regions.heir != ""
+    message: ${steps.regions.writer} writes. Give as "region" that of the secondary cluster that should take over.
+  - id: behind
+    action: aws.metric
+    with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
+            dimensions: { DBClusterIdentifier: "${steps.regions.heir.split(':')[6]}" } }
+    keep: { millis: 'result.found ? string(int(result.value)) : "?"' }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.regions.writer} writes. It would promote ${steps.regions.heir}, which is ${steps.behind.millis} ms behind.
+        Look at whether applications can reach that region, and whether both have the same engine version.
+  - lock: database/${params.database}
+    steps:
+      - id: switchover
+        when: "!params.allowDataLoss"
+        gate: Make ${steps.regions.heir} the writer? Writes pause until it has caught up (${steps.behind.millis} ms).
+        action: aws.call
+        with: { service: rds, operation: SwitchoverGlobalCluster, region: "${params.region}",
+                params: { globalClusterIdentifier: "${params.database}",
+                          targetDbClusterIdentifier: "${steps.regions.heir}" } }
+        undo: { none: Switching back is a new run. }
+      - id: force
+        when: params.allowDataLoss
+        gate: Make ${steps.regions.heir} the writer, and lose the writes that it lacks (${steps.behind.millis} ms)?
+        action: aws.call
+        with:
+          service: rds
+          operation: FailoverGlobalCluster
+          region: ${params.region}
+          params:
+            globalClusterIdentifier: ${params.database}
+            targetDbClusterIdentifier: ${steps.regions.heir}
+            allowDataLoss: true
+        undo: { none: Writes that were not replicated are lost. }
+      - id: switched
+        action: aws.call
+        with: { service: rds, operation: DescribeGlobalClusters, region: "${params.region}",
+                params: { globalClusterIdentifier: "${params.database}" } }
+        evidence: The members after the switch
+        until: >-
+          result.globalClusters.exists(g, g.status == "available"
+          && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.heir))
+        within: 30m
+  - finish: { outcome: done, message: "${steps.regions.heir} writes. Repoint clients that use a regional endpoint." }

@@ -1,0 +1,38 @@
+block: group-cap
+title: Ask, and keep an Auto Scaling group from growing
+parameters:
+  group: { type: string, description: Its name }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: sizes
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups, region: "${params.region}",
+            params: { autoScalingGroupNames: ["${params.group}"] } }
+    evidence: The group before its cap
+    keep:
+      own: result.autoScalingGroups.exists(g, !g.tags.exists(t, t.key == "eks:nodegroup-name"))
+      desired: sum(result.autoScalingGroups.map(g, g.desiredCapacity))
+      most: sum(result.autoScalingGroups.map(g, g.maxSize))
+  - assert: steps.sizes.own
+    message: ${params.group} does not exist, or EKS manages it; then cap its node group.
+  - id: lower
+    title: Cap ${params.group} at ${steps.sizes.desired}
+    gate: >-
+      Lower the maximum of ${params.group} from ${steps.sizes.most} to its size of ${steps.sizes.desired}?
+      If it has grown since this question, the surplus is terminated.
+    lock: group/${params.group}
+    action: aws.call
+    with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+            params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.desired}" } }
+    undo:
+      - id: raise
+        action: aws.call
+        with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+                params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.most}" } }
+  - id: capped
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups, region: "${params.region}",
+            params: { autoScalingGroupNames: ["${params.group}"] } }
+    keep: { most: "result.autoScalingGroups.map(g, g.maxSize)" }
+    until: result.most == [steps.sizes.desired]
+    within: 2m

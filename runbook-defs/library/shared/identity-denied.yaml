@@ -1,0 +1,20 @@
+block: identity-denied
+title: Wait until IAM denies what was signed in before this run
+parameters:
+  arn: { type: string, description: Of the user or role }
+steps:
+  - id: simulated
+    action: aws.call
+    with:
+      service: iam
+      operation: SimulatePrincipalPolicy
+      params:
+        policySourceArn: ${params.arn}
+        actionNames: ["iam:CreateAccessKey", "s3:GetObject", "sts:AssumeRole"]
+        contextEntries:
+          - contextKeyName: aws:TokenIssueTime
+            contextKeyType: date
+            contextKeyValues: ["${string(timestamp(int(run.started) - 60))}"]
+    keep: { decisions: "distinct(result.evaluationResults.map(r, r.evalDecision))" }
+    until: result.decisions == ["explicitDeny"]
+    within: 5m

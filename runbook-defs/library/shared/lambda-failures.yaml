@@ -1,0 +1,23 @@
+block: lambda-failures
+title: How often a function failed or was throttled in the last ten minutes
+parameters:
+  name: { type: string, description: Of the function }
+  alias: { type: string, description: Only calls of this alias; empty for all }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - set:
+      dimensions: >-
+        params.alias == "" ? {"FunctionName": params.name}
+        : {"FunctionName": params.name, "Resource": params.name + ":" + params.alias}
+  - id: errors                            # each call counts 0 or 1, so the average is the share that fails
+    action: aws.metric
+    with: { namespace: AWS/Lambda, metric: Errors, dimensions: "${vars.dimensions}", window: 10m,
+            region: "${params.region}" }
+  - id: throttles
+    action: aws.metric
+    with: { namespace: AWS/Lambda, metric: Throttles, statistic: Sum, dimensions: "${vars.dimensions}", window: 10m,
+            region: "${params.region}" }
+outputs:
+  percent: double(int(steps.errors.average * 1000.0)) / 10.0
+  throttled: int(steps.throttles.sum)
+  dimensions: vars.dimensions

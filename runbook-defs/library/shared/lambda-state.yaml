@@ -1,0 +1,54 @@
+block: lambda-state
+title: Which version of a function runs, and within which limits
+parameters:
+  name: { type: string, description: Of the function }
+  alias: { type: string, description: Empty for its only alias }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: aliases
+    action: aws.call
+    with: { service: lambda, operation: ListAliases, region: "${params.region}",
+            params: { functionName: "${params.name}" } }
+    evidence: The aliases before any change
+    keep: { meant: 'result.aliases.filter(a, params.alias in ["", a.name])', names: "result.aliases.map(a, a.name)" }
+  - assert: size(steps.aliases.meant) == 1 || (params.alias == "" && size(steps.aliases.names) == 0)
+    message: Give as "alias" the one of [${steps.aliases.names.join(", ")}] that fails.
+  - set:
+      version: steps.aliases.meant.map(a, a.functionVersion)[?0].orValue("$LATEST")
+      weights: steps.aliases.meant.map(a, a.routingConfig.additionalVersionWeights)[?0].orValue({})
+  - id: settings
+    action: aws.call
+    with: { service: lambda, operation: GetFunctionConfiguration, region: "${params.region}",
+            params: { functionName: "${params.name}", qualifier: "${vars.version}" } }
+    evidence: The settings before any change
+    keep: { timeout: result.timeout, modified: 'timestamp(result.lastModified.replace("+0000", "Z"))' }
+  - id: versions
+    when: vars.version != "$LATEST"
+    action: aws.call
+    with: { service: lambda, operation: ListVersionsByFunction, region: "${params.region}", limit: 2000,
+            params: { functionName: "${params.name}" } }
+    keep:                                 # of a list that was cut, the newest are missing
+      previous: >-
+        result.truncated ? 0 : max([0] + result.versions.filter(v, v.version != "$LATEST").map(v, int(v.version))
+        .filter(v, v < int(vars.version)))
+  - id: concurrency
+    action: aws.call
+    with: { service: lambda, operation: GetFunctionConcurrency, region: "${params.region}",
+            params: { functionName: "${params.name}" } }
+  - id: longest
+    action: aws.metric
+    with: { namespace: AWS/Lambda, metric: Duration, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
+            region: "${params.region}" }
+outputs:
+  alias: steps.aliases.meant.map(a, a.name)[?0].orValue("")
+  revision: steps.aliases.meant.map(a, a.revisionId)[?0].orValue("")
+  version: vars.version
+  weights: vars.weights
+  modified: steps.settings.modified
+  fallback: >-                            # beside a canary the main version; else the one before a release of the last day
+    size(vars.weights) > 0 ? vars.version
+    : steps.versions.previous.orValue(0) > 0 && steps.settings.modified > run.started - duration("24h")
+    ? string(steps.versions.previous.orValue(0)) : ""
+  timeout: steps.settings.timeout
+  longest: int(steps.longest.max) / 1000
+  reserved: steps.concurrency.reservedConcurrentExecutions    # 0: none, or somebody has switched the function off

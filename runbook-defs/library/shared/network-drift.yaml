@@ -1,0 +1,74 @@
+block: network-drift
+title: Compare a security group, network ACL or route table with its past
+summary: The past is that of AWS Config. Each rule becomes one line of words, which people read and blocks restore.
+# security group: in|out PROTOCOL FROM-PORT TO-PORT PEER
+# network ACL:    in|out NUMBER allow|deny PROTOCOL FROM-PORT TO-PORT NETWORK   (of ICMP: type and code)
+# route:          DESTINATION TARGET
+parameters:
+  resource: { type: string, description: Its id }
+  goodAt: { type: timestamp, description: A time at which it was right }
+  only: { type: string, description: Only rules that contain this text }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - set: { kind: 'params.resource.split("-")[0]' }
+  - id: past
+    action: aws.call
+    with:
+      service: config
+      operation: GetResourceConfigHistory
+      region: ${params.region}
+      limit: 1
+      params:
+        resourceType: 'AWS::EC2::${vars.kind == "sg" ? "SecurityGroup" : vars.kind == "acl" ? "NetworkAcl" : "RouteTable"}'
+        resourceId: ${params.resource}
+        laterTime: ${params.goodAt}
+    keep: { found: 'result.configurationItems.filter(i, i.configuration.startsWith("{")).map(i, json(i.configuration))' }
+    on-failure: continue
+  - id: group
+    when: vars.kind == "sg"
+    action: aws.call
+    with: { service: ec2, operation: DescribeSecurityGroups, region: "${params.region}",
+            params: { groupIds: ["${params.resource}"] } }
+    keep: { it: "compact(result.securityGroups[0], [])" }
+  - id: acl
+    when: vars.kind == "acl"
+    action: aws.call
+    with: { service: ec2, operation: DescribeNetworkAcls, region: "${params.region}",
+            params: { networkAclIds: ["${params.resource}"] } }
+    keep: { it: "compact(result.networkAcls[0], [])" }
+  - id: table
+    when: vars.kind == "rtb"
+    action: aws.call
+    with: { service: ec2, operation: DescribeRouteTables, region: "${params.region}",
+            params: { routeTableIds: ["${params.resource}"] } }
+    keep: { it: "compact(result.routeTables[0], [])" }
+  - set: { both: "[steps.group.it.or(steps.acl.it).or(steps.table.it).value()] + steps.past.found.orValue([])" }
+  - set:                                  # of each: the lines of the present, then those of the past
+      permissions: >-
+        vars.both.map(it, flatten(["in", "out"].map(way,
+        flatten(it[?(way == "in" ? "ipPermissions" : "ipPermissionsEgress")].orValue([]).map(p,
+        (p.?ipv4Ranges.or(p.?ipRanges).orValue([]).map(r, r.cidrIp) + p.?ipv6Ranges.orValue([]).map(r, r.cidrIpv6)
+        + p.?prefixListIds.orValue([]).map(r, r.prefixListId) + p.?userIdGroupPairs.orValue([]).map(r, r.groupId))
+        .map(peer, [way, p.ipProtocol, p.?fromPort.orValue(0), p.?toPort.orValue(0), peer]
+        .map(word, string(word)).join(" ")))))))
+      entries: >-
+        vars.both.map(it, it.?entries.orValue([]).filter(e, e.ruleNumber < 32767).map(e,
+        [e.egress ? "out" : "in", e.ruleNumber, e.ruleAction, e.protocol,
+        e.?portRange.?from.orValue(0) + e.?icmpTypeCode.?type.orValue(0),
+        e.?portRange.?to.orValue(0) + e.?icmpTypeCode.?code.orValue(0),
+        e.?cidrBlock.or(e.?ipv6CidrBlock).value()].map(word, string(word)).join(" ")))
+      routes: >-
+        vars.both.map(it, it.?routes.orValue([]).filter(r, r.?origin.orValue("") == "CreateRoute").map(r,
+        ["destinationCidrBlock", "destinationIpv6CidrBlock", "destinationPrefixListId", "gatewayId", "natGatewayId",
+        "transitGatewayId", "vpcPeeringConnectionId", "networkInterfaceId", "egressOnlyInternetGatewayId",
+        "localGatewayId", "carrierGatewayId", "coreNetworkArn"].filter(key, key in r).map(key, string(r[key])).join(" ")))
+  - set: { lines: 'vars.kind == "sg" ? vars.permissions : vars.kind == "acl" ? vars.entries : vars.routes' }
+  - set: { present: "vars.lines[0]", past: "vars.lines[?1].orValue(vars.lines[0])" }
+  - set: { added: "vars.present.filter(r, !(r in vars.past) && r.contains(params.only))" }
+outputs:
+  recorded: size(vars.both) > 1
+  present: vars.present
+  lost: vars.past.filter(r, !(r in vars.present) && r.contains(params.only))
+  added: vars.added
+  denials: >-                             # new entries of an ACL that deny, under a number that was free
+    vars.added.filter(r, r.contains(" deny ") && !vars.past.exists(old, old.startsWith(r.split("deny")[0])))

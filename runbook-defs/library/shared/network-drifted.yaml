@@ -1,0 +1,14 @@
+guard: network-drifted
+title: The rules to restore still differ from their past
+parameters:
+  resource: { type: string, description: "A security group, network ACL or route table" }
+  goodAt: { type: timestamp, description: A time at which it was right }
+  only: { type: string, description: Only rules that contain this text }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: drift
+    run: network-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
+            region: "${params.region}" }
+  - assert: size(steps.drift.lost + steps.drift.denials) > 0 || !steps.drift.recorded
+    message: ${params.resource} has its rules back.

@@ -1,0 +1,8 @@
+texts: ja
+title: Reachability Analyzer で TCP の経路を確認
+summary: 分析は有料で、終了後に削除します。変更用ロールが必要なため診断では実行できません。
+parameters.source: 送信元のインスタンスまたは ENI
+parameters.destination: 宛先のインスタンス・ENI・ゲートウェイ
+parameters.port: 宛先のポート
+parameters.region: リージョン。空なら対象のリージョン
+verdict.evidence: 経路の分析結果

@@ -1,0 +1,52 @@
+block: path-reachable
+title: Ask Reachability Analyzer whether a TCP path is open
+summary: AWS charges for the analysis, which is deleted again. It needs the role that changes, so no diagnosis can run it.
+parameters:
+  source: { type: string, description: An instance or network interface }
+  destination: { type: string, description: Another one or a gateway }
+  port: { type: int, description: Of the destination }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - steps:
+      - id: path
+        action: aws.call
+        with:
+          service: ec2
+          operation: CreateNetworkInsightsPath
+          region: ${params.region}
+          params:
+            source: ${params.source}
+            destination: ${params.destination}
+            destinationPort: ${params.port}
+            protocol: tcp
+        keep: { id: result.networkInsightsPath.networkInsightsPathId }
+      - id: analysis
+        action: aws.call
+        with: { service: ec2, operation: StartNetworkInsightsAnalysis, region: "${params.region}",
+                params: { networkInsightsPathId: "${steps.path.id}" } }
+        keep: { id: result.networkInsightsAnalysis.networkInsightsAnalysisId }
+      - id: verdict
+        action: aws.call
+        with: { service: ec2, operation: DescribeNetworkInsightsAnalyses, region: "${params.region}",
+                params: { networkInsightsAnalysisIds: ["${steps.analysis.id}"] } }
+        evidence: The analysis of the path
+        keep:
+          over: result.networkInsightsAnalyses.exists(a, a.status != "running")
+          open: result.networkInsightsAnalyses.exists(a, a.networkPathFound)
+          why: flatten(result.networkInsightsAnalyses.map(a, a.explanations.map(e, e.explanationCode) + [a.statusMessage]))
+        until: result.over
+        within: 10m
+    finally:
+      - id: dropAnalysis
+        when: steps.analysis.hasValue()
+        action: aws.call
+        with: { service: ec2, operation: DeleteNetworkInsightsAnalysis, region: "${params.region}",
+                params: { networkInsightsAnalysisId: "${steps.analysis.id.value()}" } }
+      - id: dropPath
+        when: steps.path.hasValue()
+        action: aws.call
+        with: { service: ec2, operation: DeleteNetworkInsightsPath, region: "${params.region}",
+                params: { networkInsightsPathId: "${steps.path.id.value()}" } }
+outputs:
+  open: steps.verdict.open
+  why: steps.verdict.why.join(" ").trim()

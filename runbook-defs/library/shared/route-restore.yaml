@@ -1,0 +1,44 @@
+block: route-restore
+title: Ask, and put a route back
+parameters:
+  table: { type: string, description: The route table }
+  rule: { type: string, description: A line of network-drift }
+  present: { type: list, of: string, max: 1000, description: The lines that the table has now }
+  change: { type: string, description: Who changed it last; approvers see it }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - set:
+      to: params.rule.split(" ")[0]
+      keys: >-
+        {"igw": "gatewayId", "vgw": "gatewayId", "vpce": "vpcEndpointId", "nat": "natGatewayId", "tgw": "transitGatewayId",
+        "pcx": "vpcPeeringConnectionId", "eni": "networkInterfaceId", "eigw": "egressOnlyInternetGatewayId",
+        "lgw": "localGatewayId", "cagw": "carrierGatewayId"}
+  - set:
+      other: params.present.filter(r, r.startsWith(vars.to + " "))
+      toKey: >-
+        "destination" + (vars.to.startsWith("pl-") ? "PrefixListId" : vars.to.contains(":") ? "Ipv6CidrBlock" : "CidrBlock")
+  - set:                                  # the route as it was, then the one in its place
+      routes: >-
+        ([params.rule] + vars.other).map(r, r.split(" ")[1]).map(via, dyn({"routeTableId": params.table,
+        vars.toKey: vars.to, vars.keys[?via.split("-")[0]].orValue("coreNetworkArn"): via}))
+      place: 'dyn({"routeTableId": params.table, vars.toKey: vars.to})'
+  - id: create
+    title: Add the route ${params.rule}
+    when: size(vars.other) == 0
+    gate: 'Add "${params.rule}" for all subnets of ${params.table}? Last change: ${params.change}.'
+    action: aws.call
+    with: { service: ec2, operation: CreateRoute, region: "${params.region}", params: "${vars.routes[0]}" }
+    undo:
+      - id: takeOut
+        action: aws.call
+        with: { service: ec2, operation: DeleteRoute, region: "${params.region}", params: "${vars.place}" }
+  - id: replace
+    title: Set the route ${params.rule}
+    when: size(vars.other) > 0
+    gate: 'Replace "${vars.other[0]}" by "${params.rule}" in ${params.table}? Last change: ${params.change}.'
+    action: aws.call
+    with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[0]}" }
+    undo:
+      - id: setBack
+        action: aws.call
+        with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[1]}" }

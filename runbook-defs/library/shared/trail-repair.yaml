@@ -1,0 +1,45 @@
+block: trail-repair
+title: Make a trail anew or correct its settings, and start it
+parameters:
+  trail: { type: string, description: Name or ARN }
+  faults: { type: list, of: string, description: As audit-state names them }
+  bucket: { type: string, description: Where it must deliver; empty leaves that }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: create
+    title: Make the trail anew, without its former prefix, KMS key and data events
+    when: '"trail-deleted" in params.faults'
+    action: aws.call
+    with:
+      service: cloudtrail
+      operation: CreateTrail
+      region: ${params.region}
+      params:
+        name: ${params.trail.substring(params.trail.lastIndexOf("/") + 1)}
+        s3BucketName: ${params.bucket}
+        isMultiRegionTrail: true
+        includeGlobalServiceEvents: true
+        enableLogFileValidation: true
+    undo: { none: Recording is never turned off again. }
+  - id: correct
+    title: Correct the settings of the trail
+    when: params.faults.exists(f, f in ["wrong-bucket", "no-validation", "one-region"])
+    action: aws.call
+    with:
+      service: cloudtrail
+      operation: UpdateTrail
+      region: ${params.region}
+      params:
+        name: ${params.trail}
+        s3BucketName: ${optional.ofNonZeroValue(params.bucket)}
+        enableLogFileValidation: ${optional.ofNonZeroValue("no-validation" in params.faults)}
+        isMultiRegionTrail: ${optional.ofNonZeroValue("one-region" in params.faults)}
+        includeGlobalServiceEvents: ${optional.ofNonZeroValue("one-region" in params.faults)}
+    undo: { none: Recording is never reduced again. }
+  - id: start                             # after a new trail or bucket, people are asked again
+    title: Start the trail
+    when: params.faults.exists(f, f in ["trail-deleted", "trail-stopped"])
+    action: aws.call
+    with: { service: cloudtrail, operation: StartLogging, region: "${params.region}",
+            params: { name: "${params.trail}" } }
+    undo: { none: Recording is never turned off again. }

@@ -1,0 +1,46 @@
+texts: ja
+title: EKS クラスターを 1 マイナーバージョン更新
+summary: >-
+  阻害要因を確認し、コントロールプレーン、更新が必要なアドオン、マネージドノードグループの順に更新します。
+  各段階で承認を求め、強制ドレインと切り戻しは行いません。
+  同じバージョンで再実行すると続きから進みます。
+  バックアップ、ロールバック、Karpenter・Fargate・独自 AMI のノードは手動で対応します。
+symptoms.1: Kubernetes のサポート終了が近い
+symptoms.2: ノードがコントロールプレーンより古い
+symptoms.3: アップグレードの時期が来た
+parameters.version: 目標のバージョン。診断で省略すると次のバージョン
+parameters.backup: 取得済みバックアップの名前。承認者に表示
+parameters.nodegroups: 更新するノードグループと順序。省略するとすべて
+parameters.soak: ノード更新前にワークロードが正常を保つべき時間
+assert-1.message: tasuki.yml で ${target.name} の eks-name を設定してください。
+cluster.evidence: アップグレード前のクラスター
+assert-2.message: >-
+  ${target.name} は ${steps.cluster.version} のため、次は ${steps.cluster.next} です。
+  ${vars.version} には更新できません。
+before.title: 更新前から停止している Deployment を確認
+finding.message: >-
+  ${target.name} は ${steps.cluster.version} です。
+  ${vars.version} への阻害要因: [${vars.obstacles}]。
+  阻害要因がなければ、コントロールプレーン、アドオン [${vars.addons}]、ノードグループ [${vars.groups.join(", ")}] を更新します。
+  EKS の警告 [${steps.audit.warnings.join(", ")}]、独自に導入したコントローラー、EKS が AMI を提供しないグループ [${steps.audit.groupsByHand.join(", ")}] を確認してください。
+assert-3.message: 更新するには version と、取得済みの backup を指定してください。
+assert-4.message: '先に阻害要因を解消してください: ${vars.obstacles}。'
+controlPlane.title: コントロールプレーンを ${vars.version} に更新
+controlPlane.gate: >-
+  ${target.name} を ${steps.cluster.version} から ${vars.version} に更新しますか？
+  バックアップ: ${params.backup}。
+  EKS の警告: [${steps.audit.warnings.join(", ")}]。
+controlPlane.undo: 7 日以内なら手動でロールバックできます。先にノードを戻します。
+addons.gate: ${vars.addons} に更新しますか？クラスター内で変更した設定は保持します。
+update.title: ${addon.name} を ${addon.to} に更新
+update.undo: 旧バージョンは新しいコントロールプレーンに適合しません。
+soak.title: Pod の過半数を失う Deployment が増えないことを確認
+replace.title: ${group} のノードを入れ替え
+replace.gate: ${group} の全ノードをドレインし、${vars.version} に入れ替えますか？
+replace.undo: 旧ノードは戻せません。
+recovered.title: 新しいノードで Deployment が稼働するまで確認
+left.title: 目標のバージョンでないノードを確認
+finish-1.message: >-
+  ${target.name} は ${vars.version} になりました。
+  手動で入れ替えるノードは残り ${steps.left.count} 台です。
+  ロールバックできるのはコントロールプレーンの更新から 7 日間です。

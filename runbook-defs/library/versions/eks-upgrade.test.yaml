@@ -1,0 +1,85 @@
+test: eks-upgrade
+given:
+  target: { name: prod-a, eks: shop }
+  params: { version: "1.34", backup: velero-0105, soak: 5s }
+  answers:
+    cluster: { cluster: { version: "1.33", status: ACTIVE, resourcesVpcConfig: { subnetIds: [subnet-1] } } }
+    insights: {}
+    subnets: {}
+    kubernetes.list: {}
+    addonNames: { addons: [kube-proxy, coredns] }
+    audit/addons.0/installed: { addon: { addonVersion: v1.12.9 } }
+    audit/addons.1/installed: { addon: { addonVersion: v1.33.0 } }
+    offered:
+      addons:
+        - addonVersions:
+            - { addonVersion: v1.34.0, compatibilities: [ { clusterVersion: "1.34", defaultVersion: true } ] }
+            - { addonVersion: v1.33.0 }
+            - { addonVersion: v1.12.9 }
+    groupNames: { nodegroups: [workers, gpu] }
+    audit/groups.0/group: { nodegroup: { version: "1.33", amiType: AL2023_x86_64_STANDARD } }
+    audit/groups.1/group: { nodegroup: { version: "1.33", amiType: CUSTOM } }
+    nodes-mostly-ready: { holds: true }
+    no-production-fire: { holds: true }
+cases:
+  - name: diagnose lists only what needs an update and changes nothing
+    mode: diagnose
+    expect: { outcome: done, ran: [], asked: [], message: "[kube-proxy v1.34.0] and the node groups [workers]" }
+  - name: control plane, add-ons and nodes are updated in this order
+    answers: { left: { items: [ { kubeletMinor: 33 }, { kubeletMinor: 34 } ] } }
+    people:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: addons, by: hanako, approve: true }
+      - { at: groups.0/replace, by: hanako, approve: true }
+      - { at: groups.0/replace, by: taro, approve: true }
+    expect: { outcome: done, ran: [controlPlane, addons.0/update, groups.0/replace], message: "to replace: 1" }
+  - name: a second start goes on with the nodes
+    answers: { cluster: { cluster: { version: "1.34", status: ACTIVE } }, addonNames: {} }
+    people:
+      - { at: groups.0/replace, by: hanako, approve: true }
+      - { at: groups.0/replace, by: taro, approve: true }
+    expect: { outcome: done, ran: [groups.0/replace] }
+  - name: no version is skipped
+    params: { version: "1.35" }
+    expect: { outcome: refused, ran: [], message: the next is 1.34 }
+  - name: every obstacle is named
+    answers:
+      insights: { insights: [ { name: Removed APIs, insightStatus: { status: ERROR } } ] }
+      subnets: { subnets: [ { subnetId: subnet-1, availableIpAddressCount: 4 } ] }
+      audit/nodes: { items: [ { kubeletMinor: 30, kubeletVersion: v1.30.1 }, { kubeletMinor: 31 } ] }
+      budgets: { items: [ { namespace: shop, name: db, expectedPods: 1 } ] }
+      offered: {}
+    expect:
+      outcome: refused
+      ran: []
+      message: >-
+        Removed APIs, subnet-1 (availableIpAddressCount < 5), kubelet v1.30.1,
+        PodDisruptionBudget shop/db (disruptionsAllowed = 0), coredns v1.12.9
+  - name: nodes that are down stop it
+    answers: { nodes-mostly-ready: { holds: false }, addonNames: {}, groupNames: {} }
+    people:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: controlPlane, by: taro, choose: abort, reason: nodes first }
+    expect: { outcome: aborted, ran: [] }
+  - name: an incident in the middle stops it, and nothing is downgraded
+    answers: { no-production-fire: [ { holds: true }, { holds: false } ] }
+    people:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: addons, by: hanako, approve: true }
+      - { at: addons, by: taro, choose: undo, reason: an incident }
+    expect: { outcome: failed, ran: [controlPlane], undone: [] }
+  - name: a deployment that breaks keeps the nodes as they are
+    params: { soak: 2m }
+    answers: { soak: { items: [ { name: api, uid: u1, replicas: 3, readyReplicas: 1 } ] }, addonNames: {} }
+    people:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: soak, by: taro, choose: abort, reason: api is down }
+    expect: { outcome: aborted, ran: [controlPlane] }
+  - name: somebody else upgrades while people think
+    answers: { eks-behind: [ { holds: true }, { holds: false } ], addonNames: {}, groupNames: {} }
+    people: [ { at: controlPlane, by: hanako, approve: true }, { at: controlPlane, by: taro, approve: true } ]
+    expect: { outcome: no-action, ran: [] }

@@ -1,0 +1,124 @@
+runbook: eks-upgrade
+title: Upgrade an EKS cluster by one minor version
+category: versions
+owner: "@platform-sre"
+summary: >-
+  Looks for obstacles, then updates the control plane, the add-ons that need it, and the managed node groups one by
+  one. It asks before each part, never forces a drain, and undoes nothing. Start it again with the same version to go
+  on. The backup, a rollback, and nodes of Karpenter, Fargate or your own images are left to a person.
+symptoms: [Kubernetes version is near its end of support, nodes are older than the control plane, upgrade is due]
+target: cluster
+max-duration: 24h
+lock: [ control-plane, { everywhere: eks-upgrade } ]    # one cluster at a time
+premise:
+  - eks-behind: { version: "${params.version.orValue('')}" }
+parameters:
+  version: { type: string, optional: true, pattern: "1[.][0-9]{2}", description: To reach; a diagnosis takes the next }
+  backup: { type: string, default: "", max: 200, description: Names the backup that you made; approvers see it }
+  nodegroups: { type: list, of: string, optional: true, description: Only these and in this order; else all }
+  soak: { type: duration, default: 1h, min: 5s, max: 4h, description: How long workloads must be well before the nodes }
+triggers:                                 # they only diagnose
+  - { source: alertmanager, when: alert.labels.alertname == "KubeVersionMismatch", target: "${alert.labels.cluster}" }
+  - { source: health, when: alert.name == "AWS_EKS_PLANNED_LIFECYCLE_EVENT", target: "${alert.labels.entity}" }
+
+preflight:
+  - assert: target.eks != ""
+    message: Give ${target.name} its eks-name in tasuki.yml.
+  - id: cluster
+    action: aws.call
+    with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
+    evidence: The cluster before the upgrade
+    keep:
+      version: result.cluster.version
+      next: '"1." + string(int(result.cluster.version.split(".")[1]) + 1)'
+      subnets: result.cluster.resourcesVpcConfig.subnetIds
+      issues: result.cluster.health.issues.map(i, i.code) + [result.cluster.status].filter(s, s != "ACTIVE")
+  - set: { version: params.version.orValue(steps.cluster.next) }
+  - assert: vars.version in [steps.cluster.version, steps.cluster.next]
+    message: ${target.name} has ${steps.cluster.version}, so the next is ${steps.cluster.next} and not ${vars.version}.
+  - { id: audit, run: eks-upgrade-audit, with: { version: "${vars.version}", subnets: "${steps.cluster.subnets}" } }
+  - id: before
+    title: Deployments that are down already
+    action: kubernetes.list
+    with: { kind: Deployment, limit: 5000 }
+    keep: { down: "result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.uid)" }
+
+decide:
+  - set:
+      groups: params.nodegroups.orValue(steps.audit.groups).filter(g, g in steps.audit.groups)
+      addons: steps.audit.addons.map(a, a.name + " " + a.to).join(", ")
+      obstacles: (steps.cluster.issues + steps.audit.insightErrors + steps.audit.obstacles).join(", ")
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${target.name} has ${steps.cluster.version}. Obstacles to ${vars.version}: [${vars.obstacles}]. Without any it
+        would update the control plane, the add-ons [${vars.addons}] and the node groups [${vars.groups.join(", ")}].
+        Look at the warnings of EKS [${steps.audit.warnings.join(", ")}], at controllers that you installed yourself,
+        and at the groups that EKS has no image for [${steps.audit.groupsByHand.join(", ")}].
+  - assert: params.version.hasValue() && params.backup != ""    # so that a second start is no second upgrade
+    message: To upgrade, give "version" and name the "backup" that you made.
+  - assert: vars.obstacles == ""
+    message: "Remove these obstacles first: ${vars.obstacles}."
+
+act:
+  - guards: [nodes-mostly-ready, no-production-fire]    # read anew before each update
+    steps:
+      - id: controlPlane
+        title: Update the control plane to ${vars.version}
+        when: steps.cluster.version != vars.version
+        gate: >-
+          Upgrade ${target.name} from ${steps.cluster.version} to ${vars.version}? Backup: ${params.backup}.
+          Warnings of EKS: [${steps.audit.warnings.join(", ")}].
+        action: aws.eks.update-cluster
+        with: { cluster: "${target.eks}", version: "${vars.version}" }
+        undo: { none: A person can have EKS roll it back within seven days; nodes go back first. }
+      - id: addons
+        when: size(steps.audit.addons) > 0
+        gate: Update ${vars.addons}? Settings that were changed in the cluster are kept.
+        foreach: { in: steps.audit.addons, as: addon }
+        steps:
+          - id: update
+            title: Update ${addon.name} to ${addon.to}
+            action: aws.eks.update-addon
+            with: { cluster: "${target.eks}", addon: "${addon.name}", from: "${addon.from}", version: "${addon.to}" }
+            undo: { none: The old version does not fit the new control plane. }
+      - id: soak                          # while the nodes are old, a rollback is still simple
+        title: No further deployment loses more than half of its pods
+        action: kubernetes.list
+        with: { kind: Deployment, limit: 5000 }
+        keep:
+          down: result.items.filter(d, d.readyReplicas * 2 < d.replicas && !(d.uid in steps.before.down)).map(d, d.name)
+        until: size(result.down) == 0
+        every: ${min([params.soak, duration("2m")])}
+        stable: ${params.soak}
+        within: ${params.soak + duration("30m")}
+      - id: groups
+        foreach: { in: vars.groups, as: group }
+        steps:
+          - id: replace
+            title: Replace the nodes of ${group}
+            gate: Drain and replace all nodes of ${group} with ${vars.version}?
+            action: aws.eks.update-nodegroup
+            with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${vars.version}" }
+            undo: { none: The old nodes are gone. }
+          - id: recovered
+            title: The deployments run on the new nodes
+            action: kubernetes.list
+            with: { kind: Deployment, limit: 5000 }
+            keep: { down: "result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.uid)" }
+            until: result.down.all(uid, uid in steps.before.down)
+            within: 20m
+
+verify:
+  - id: left
+    title: Nodes that still have another version
+    action: kubernetes.list
+    with: { kind: Node, limit: 5000 }
+    keep: { count: 'size(result.items.filter(n, "1." + string(n.kubeletMinor) != vars.version))' }
+  - finish:
+      outcome: done
+      message: >-
+        ${target.name} has ${vars.version}. Nodes that are left for you to replace: ${steps.left.count}.
+        A rollback is possible for seven days from the update of the control plane.
