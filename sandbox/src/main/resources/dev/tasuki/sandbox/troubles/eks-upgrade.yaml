@@ -1,0 +1,64 @@
+runbook: eks-upgrade
+story:
+  en: The cluster, its kube-proxy and its node group are due for the next version of Kubernetes.
+  ja: クラスター・kube-proxy・ノードグループを次の Kubernetes バージョンに更新する時期です。
+configuration: { clusters: { prod-a: { eks-name: shop } } }
+aws:
+  resources:
+    eks:
+      shop: { version: "1.33", status: ACTIVE, resourcesVpcConfig: { subnetIds: [subnet-0e45] } }
+      kube-proxy: { addonVersion: v1.33.0-eksbuild.2, status: ACTIVE }
+      workers: { version: "1.33", status: ACTIVE, amiType: AL2023_x86_64_STANDARD, scalingConfig: { desiredSize: 6 } }
+  answers:
+    - { operation: "eks:ListInsights", answer: {} }
+    - { operation: "eks:ListAddons", answer: { addons: [kube-proxy] } }
+    - { operation: "eks:ListNodegroups", answer: { nodegroups: [workers] } }
+    - operation: ec2:DescribeSubnets
+      when: { SubnetIds: [subnet-0e45] }
+      answer: { Subnets: [{ AvailableIpAddressCount: 200 }] }
+    - operation: eks:DescribeAddonVersions
+      answer:
+        addons:
+          - addonVersions:
+              - { addonVersion: v1.34.0-eksbuild.2, compatibilities: [{ clusterVersion: "1.34", defaultVersion: true }] }
+    - { operation: "eks:DescribeAddon", resource: "eks/${request.addonName}", answer: { addon: "${resource}" } }
+    - { operation: "eks:ListUpdates", resource: "eks/${request.addonName}", answer: { updateIds: ["${resource.update.id}"] } }
+    - { operation: "eks:DescribeUpdate", resource: "eks/${request.addonName}", answer: { update: "${resource.update}" } }
+    - operation: eks:UpdateAddon
+      resource: eks/${request.addonName}
+      set:
+        status: UPDATING
+        update: { id: "${uuid}", status: InProgress, createdAt: "${now}", params: [{ value: "${request.addonVersion}" }] }
+      then: [{ after: 2s, set: { status: ACTIVE, addonVersion: "${request.addonVersion}", update: { status: Successful } } }]
+      answer: { update: "${resource.update}" }
+    - { operation: "eks:DescribeNodegroup", resource: "eks/${request.nodegroupName}", answer: { nodegroup: "${resource}" } }
+    - { operation: "eks:ListUpdates", resource: "eks/${request.nodegroupName}", answer: { updateIds: ["${resource.update.id}"] } }
+    - { operation: "eks:DescribeUpdate", resource: "eks/${request.nodegroupName}", answer: { update: "${resource.update}" } }
+    - operation: eks:UpdateNodegroupVersion
+      resource: eks/${request.nodegroupName}
+      set:
+        status: UPDATING
+        update: { id: "${uuid}", status: InProgress, createdAt: "${now}", params: [{ value: "${request.version}" }] }
+      then: [{ after: 2s, set: { status: ACTIVE, version: "${request.version}", update: { status: Successful } } }]
+      answer: { update: "${resource.update}" }
+    - { operation: "eks:DescribeCluster", resource: "eks/${request.name}", answer: { cluster: "${resource}" } }
+    - { operation: "eks:ListUpdates", resource: "eks/${request.name}", answer: { updateIds: ["${resource.update.id}"] } }
+    - { operation: "eks:DescribeUpdate", resource: "eks/${request.name}", answer: { update: "${resource.update}" } }
+    - operation: eks:UpdateClusterVersion
+      resource: eks/${request.name}
+      set:
+        status: UPDATING
+        update: { id: "${uuid}", status: InProgress, createdAt: "${now}", params: [{ value: "${request.version}" }] }
+      then: [{ after: 2s, set: { status: ACTIVE, version: "${request.version}", update: { status: Successful } } }]
+      answer: { update: "${resource.update}" }
+watch:
+  cluster: { resource: eks/shop }
+  proxy: { resource: eks/kube-proxy }
+  workers: { resource: eks/workers }
+alert: { name: KubeVersionMismatch, labels: { round: "$ROUND" } }
+finding: [kube-proxy v1.34.0-eksbuild.2, workers]
+params: { version: "1.34", backup: velero-nightly, soak: 5s }
+kill-at: eks:UpdateClusterVersion
+mended:
+  - vars.cluster.version == "1.34" && vars.workers.version == "1.34"
+  - vars.proxy.addonVersion == "v1.34.0-eksbuild.2"
