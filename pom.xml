@@ -290,11 +290,6 @@
         <version>${slack.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.slack.api</groupId>
-        <artifactId>bolt</artifactId>
-        <version>${slack.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.java-websocket</groupId>
         <artifactId>Java-WebSocket</artifactId>
         <version>${java-websocket.version}</version>

@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>com.slack.api</groupId>
-      <artifactId>bolt</artifactId>
+      <artifactId>slack-api-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.java-websocket</groupId>

@@ -21,12 +21,12 @@ public final class SlackChannelCheckup implements Checkup {
   private static final String HISTORY = ":history";
 
   private final SlackApi api;
-  private final String channel;
+  private final List<String> channels;
   private final Messages messages;
 
-  public SlackChannelCheckup(SlackApi api, String channel, Locale language) {
+  public SlackChannelCheckup(SlackApi api, List<String> channels, Locale language) {
     this.api = api;
-    this.channel = channel;
+    this.channels = channels;
     this.messages = Messages.of(SlackChannelCheckup.class, language);
   }
 
@@ -53,22 +53,22 @@ public final class SlackChannelCheckup implements Checkup {
             .flatMap(SlackChannelCheckup::scope)
             .filter(scope -> !scope.endsWith(HISTORY) && !scopes.contains(scope))
             .toList();
-    return List.of(
+    Diagnosis token =
         scopes.isEmpty() || lacking.isEmpty()
             ? Diagnosis.good(TOKEN, messages.text("checkup.token"))
             : Diagnosis.degraded(
                 TOKEN,
                 messages.text("checkup.scope", String.join(", ", lacking)),
-                messages.text("checkup.scope.mend")),
-        channel());
+                messages.text("checkup.scope.mend"));
+    return Stream.concat(Stream.of(token), channels.stream().map(this::channel)).toList();
   }
 
-  private Diagnosis channel() {
+  private Diagnosis channel(String channel) {
     try {
       api.look(channel);
       return Diagnosis.good(CHANNEL, messages.text("checkup.channel", channel));
     } catch (SlackFailure e) {
-      return failed(CHANNEL, e);
+      return failed(channels.size() == 1 ? CHANNEL : CHANNEL + " " + channel, e);
     }
   }
 

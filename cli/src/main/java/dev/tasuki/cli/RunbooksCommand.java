@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
     name = "runbooks",
     description = "The runbooks; with words only those whose texts or alerts have all of them.")
 final class RunbooksCommand extends LibraryCommand {
-  private static final int NEAREST = 5;
 
   @Parameters(
       arity = "0..*",
@@ -30,12 +29,11 @@ final class RunbooksCommand extends LibraryCommand {
   ExitCode execute() {
     Library library = library();
     String typed = String.join(" ", words);
-    List<Ranked> ranked =
+    RunbookSearch.Found search =
         typed.isBlank()
-            ? List.of()
-            : new RunbookSearch(library.runbooks().values()).rank(words, "", typed);
-    List<Ranked> fitting =
-        ranked.stream().filter(one -> one.complete() || one.alerts() == words.size()).toList();
+            ? new RunbookSearch.Found(List.of(), List.of())
+            : new RunbookSearch(library.runbooks().values()).search(words);
+    List<Ranked> fitting = search.fitting();
     List<RunbookSummary> found =
         typed.isBlank()
             ? library.runbooks().values().stream().map(this::summary).toList()
@@ -46,8 +44,8 @@ final class RunbooksCommand extends LibraryCommand {
     }
     if (found.isEmpty()) {
       terminal().print(text("runbooks.none", typed) + "\n");
-      if (!ranked.isEmpty()) {
-        List<Ranked> nearest = ranked.stream().limit(NEAREST).toList();
+      List<Ranked> nearest = search.nearest();
+      if (!nearest.isEmpty()) {
         terminal().print("\n" + text("runbooks.nearest") + "\n");
         list(summaries(nearest), nearest);
       }

@@ -45,6 +45,12 @@ final class SlackCommand extends CommandGroup {
     Optional<String> url = Optional.empty();
 
     @Option(
+        names = "--socket-mode",
+        description =
+            "For Socket Mode, which needs no address; the default where tasuki.yml has slack.app-token.")
+    boolean socketMode;
+
+    @Option(
         names = "--output",
         paramLabel = "text|json",
         description = "YAML (default) or JSON; Slack takes both.")
@@ -54,12 +60,28 @@ final class SlackCommand extends CommandGroup {
     ExitCode execute() {
       Optional<TasukiConfiguration> configuration =
           LibraryCommand.configuration(config, terminal());
-      String starter =
-          url.or(() -> configuration.map(found -> found.links().starter()))
-              .orElseThrow(() -> new CliException(ExitCode.WRONG_USAGE, text("slack.url.missing")));
+      boolean socket =
+          socketMode
+              || (url.isEmpty()
+                  && configuration
+                      .flatMap(TasukiConfiguration::slack)
+                      .flatMap(TasukiConfiguration.Slack::appToken)
+                      .isPresent());
+      Optional<String> starter =
+          socket
+              ? Optional.empty()
+              : Optional.of(
+                  url.or(() -> configuration.map(found -> found.links().starter()))
+                      .map(this::reachable)
+                      .orElseThrow(
+                          () -> new CliException(ExitCode.WRONG_USAGE, text("slack.url.missing"))));
       Locale language =
           configuration.map(TasukiConfiguration::language).orElse(terminal().language());
-      Map<String, Object> manifest = SlackApp.manifest(reachable(starter), language);
+      Map<String, Object> manifest =
+          SlackApp.manifest(
+              starter,
+              configuration.filter(found -> SlackApp.usesGroups(found.people())).isPresent(),
+              language);
       terminal()
           .print(
               output == Output.json

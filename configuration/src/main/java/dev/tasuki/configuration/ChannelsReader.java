@@ -23,7 +23,11 @@ final class ChannelsReader {
         in.required("channel", CHANNEL).orElse(""),
         in.required("team", TEAM).orElse(""),
         in.required("bot-token", ValueForms.secret("bot-token")).orElse(new SecretReference("")),
-        secrets(in, "signing-secrets"));
+        in.has("app-token") && !in.has("signing-secrets")
+            ? List.of()
+            : secrets(in, "signing-secrets"),
+        in.value("app-token", ValueForms.secret("app-token")),
+        SlackRouting.read(in, CHANNEL));
   }
 
   static SortedMap<String, Integration> alerts(Binder root) {

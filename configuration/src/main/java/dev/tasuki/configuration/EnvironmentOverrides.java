@@ -74,6 +74,8 @@ final class EnvironmentOverrides {
           "slack.channel",
           "slack.team",
           "slack.bot-token",
+          "slack.app-token",
+          "slack.fallback-channel",
           "slack.signing-secrets[]",
           "pager.api",
           "evidence.folder",

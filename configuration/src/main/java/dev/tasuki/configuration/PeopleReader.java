@@ -30,6 +30,9 @@ final class PeopleReader {
   private static final ValueForm<String> SLACK_USER =
       ValueForm.matching(
           "[UW][A-Z0-9]{2,20}", "Slack user id", "write the id, such as U012AB3CD, not the name");
+  private static final ValueForm<String> SLACK_GROUP =
+      ValueForm.matching(
+          "S[A-Z0-9]{2,20}", "Slack user group id", "write the id, such as S0123ABCD");
   private static final ValueForm<LocalDate> DATE =
       ValueForm.time(LocalDate::parse, "date", "write one such as 2027-03-31");
 
@@ -150,9 +153,12 @@ final class PeopleReader {
   private static Group group(String name, Binder in) {
     return new Group(
         name,
-        in.requiredValues("members", Kind.MEMBER),
+        in.has("slack-group")
+            ? in.values("members", Kind.MEMBER)
+            : in.requiredValues("members", Kind.MEMBER),
         in.value("escalates-to", Kind.GROUP).orElse(""),
-        in.value("pager", ValueForms.secret("pager")));
+        in.value("pager", ValueForms.secret("pager")),
+        in.value("slack-group", SLACK_GROUP));
   }
 
   private List<String> members(YamlNode.Listing list) {

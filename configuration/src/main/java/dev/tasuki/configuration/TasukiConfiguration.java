@@ -295,14 +295,18 @@ public record TasukiConfiguration(
    * @param pager routing key of PagerDuty's Events API v2 that wakes it; absent if nothing does
    */
   public record Group(
-      String name, List<String> members, String escalatesTo, Optional<SecretReference> pager) {
+      String name,
+      List<String> members,
+      String escalatesTo,
+      Optional<SecretReference> pager,
+      Optional<String> slackGroup) {
     public Group {
       members = List.copyOf(members);
     }
 
     /** One that nobody stands behind, and that nothing wakes. */
     public Group(String name, List<String> members) {
-      this(name, members, "", Optional.empty());
+      this(name, members, "", Optional.empty(), Optional.empty());
     }
   }
 
@@ -383,7 +387,9 @@ public record TasukiConfiguration(
       String channel,
       String team,
       SecretReference botToken,
-      List<SecretReference> signingSecrets) {
+      List<SecretReference> signingSecrets,
+      Optional<SecretReference> appToken,
+      SlackRouting routing) {
     public Slack {
       signingSecrets = List.copyOf(signingSecrets);
     }

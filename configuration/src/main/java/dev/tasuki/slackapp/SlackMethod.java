@@ -4,7 +4,9 @@ import java.util.List;
 
 /** Every method of Slack's Web API that Tasuki calls, with the scopes that Slack demands for it. */
 public enum SlackMethod {
+  APPS_CONNECTIONS_OPEN("apps.connections.open"),
   AUTH_TEST("auth.test"),
+  BOTS_INFO("bots.info"),
   CHAT_POST_MESSAGE("chat.postMessage"),
   CHAT_UPDATE("chat.update"),
   CHAT_POST_EPHEMERAL("chat.postEphemeral"),
@@ -16,7 +18,9 @@ public enum SlackMethod {
   CONVERSATIONS_SET_TOPIC("conversations.setTopic"),
   USERS_CONVERSATIONS("users.conversations"),
   USERS_INFO("users.info"),
-  VIEWS_OPEN("views.open");
+  USERGROUPS_LIST("usergroups.list"),
+  VIEWS_OPEN("views.open"),
+  VIEWS_UPDATE("views.update");
 
   private final String word;
 
@@ -38,8 +42,9 @@ public enum SlackMethod {
       case CONVERSATIONS_CREATE, CONVERSATIONS_INVITE, CONVERSATIONS_SET_TOPIC ->
           List.of("channels:manage", "groups:write");
       case CONVERSATIONS_MEMBERS, USERS_CONVERSATIONS -> List.of("channels:read", "groups:read");
-      case USERS_INFO -> List.of("users:read");
-      case AUTH_TEST, VIEWS_OPEN -> List.of();
+      case USERGROUPS_LIST -> List.of("usergroups:read");
+      case USERS_INFO, BOTS_INFO -> List.of("users:read");
+      case APPS_CONNECTIONS_OPEN, AUTH_TEST, VIEWS_OPEN, VIEWS_UPDATE -> List.of();
     };
   }
 }

@@ -75,6 +75,7 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
       Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home(), folder).withNodes(NODES));
       try {
         Files.writeString(sandbox.configuration(), NO_STORM, StandardOpenOption.APPEND);
+        OwnRunbook.install("by-hand", sandbox.folder(), sandbox);
         sandbox.startApplications();
         return sandbox;
       } catch (IOException | RuntimeException e) {

@@ -15,13 +15,16 @@ import java.util.TreeMap;
  * @param at the run's own time, by which people are reminded; absent where the run began under a
  *     build that reminds nobody of what is held
  * @param paused since when the run has been seen to be paused; absent if it is not
+ * @param complete whether {@code messages} has all that was ever posted, so that nothing has to be
+ *     looked for; absent where the run does not know {@link Announced#later}
  */
 public record Announcement(
     RunView view,
     RunReference run,
     SortedMap<String, String> messages,
     Optional<Instant> at,
-    Optional<Instant> paused) {
+    Optional<Instant> paused,
+    Optional<Boolean> complete) {
   public Announcement {
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
   }
@@ -29,5 +32,20 @@ public record Announcement(
   /** One that reminds of nothing. */
   public Announcement(RunView view, RunReference run, SortedMap<String, String> messages) {
     this(view, run, messages, Optional.empty(), Optional.empty());
+  }
+
+  /** One that is sent at once, and looks for what may have been posted before. */
+  public Announcement(
+      RunView view,
+      RunReference run,
+      SortedMap<String, String> messages,
+      Optional<Instant> at,
+      Optional<Instant> paused) {
+    this(view, run, messages, at, paused, Optional.empty());
+  }
+
+  /** The same news, from a run that knows this of its messages. */
+  public Announcement knowing(SortedMap<String, String> posted, boolean all) {
+    return new Announcement(view, run, posted, at, paused, Optional.of(all));
   }
 }

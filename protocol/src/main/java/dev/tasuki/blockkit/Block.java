@@ -19,7 +19,7 @@ public sealed interface Block {
 
   /** A large line. */
   record Header(Text text) implements Block {
-    private static final int LONGEST = 150;
+    public static final int LONGEST = 150;
 
     public static Header of(String text) {
       return new Header(Text.plain(text, LONGEST));

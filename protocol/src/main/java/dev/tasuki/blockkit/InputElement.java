@@ -11,9 +11,6 @@ public record InputElement(@JsonValue Map<String, Object> json) {
   /** Slack's limit of the options of one menu. */
   public static final int MOST_OPTIONS = 100;
 
-  /** Slack's limit of radio buttons or checkboxes in one element. */
-  public static final int MOST_BOXES = 10;
-
   /** One thing to choose. */
   public record Option(Block.Text text, String value) {
     public static final int LONGEST_VALUE = 150;

@@ -1,6 +1,7 @@
 package dev.tasuki.blockkit;
 
 import dev.tasuki.message.Messages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,5 +34,22 @@ public final class Lines {
       text.append('\n').append(messages.text("more", Integer.toString(lines.size() - shown)));
     }
     return Optional.of(Block.Section.of(text.toString()));
+  }
+
+  /** All the lines, in as many sections as they need. */
+  public static List<Block> sections(List<String> lines) {
+    List<Block> blocks = new ArrayList<>();
+    StringBuilder text = new StringBuilder();
+    for (String line : lines) {
+      if (!text.isEmpty() && text.length() + line.length() >= Block.Section.LONGEST) {
+        blocks.add(Block.Section.of(text.toString()));
+        text.setLength(0);
+      }
+      text.append(text.isEmpty() ? "" : "\n").append(line);
+    }
+    if (!text.isEmpty()) {
+      blocks.add(Block.Section.of(text.toString()));
+    }
+    return blocks;
   }
 }

@@ -37,4 +37,9 @@ public record SlackMessage(String text, String blocks) {
   public String digest() {
     return Json.digest(this).substring("sha256:".length()).substring(0, 16);
   }
+
+  /** The text alone, for when Slack refuses the blocks. */
+  public SlackMessage withoutBlocks(String hint) {
+    return new SlackMessage(text + "\n" + hint, "[]");
+  }
 }

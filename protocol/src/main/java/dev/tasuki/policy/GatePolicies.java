@@ -124,6 +124,14 @@ public final class GatePolicies {
   }
 
   private void refuseIfTooFew(GateRequest request, List<List<String>> approvals) {
+    boolean keptInSlack =
+        configuration.people().groups().values().stream()
+            .filter(group -> group.slackGroup().isPresent())
+            .anyMatch(group -> approvals.stream().anyMatch(slot -> slot.contains(group.name())));
+    if (keptInSlack && !request.risk().atLeast(Risk.DANGEROUS)) {
+      // Who is in such a group is known only when somebody decides.
+      return;
+    }
     long people =
         configuration.people().groups().values().stream()
             .filter(group -> approvals.stream().anyMatch(slot -> slot.contains(group.name())))

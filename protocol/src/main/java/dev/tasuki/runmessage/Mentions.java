@@ -115,6 +115,11 @@ public final class Mentions {
         .distinct()
         .limit(MOST)
         .forEach(user -> words.add("<@" + user + ">"));
+    groups.stream()
+        .flatMap(
+            name ->
+                Optional.ofNullable(people.groups().get(name)).flatMap(Group::slackGroup).stream())
+        .forEach(id -> words.add("<!subteam^" + id + ">"));
     if (words.isEmpty() || called.size() > MOST) {
       groups.forEach(group -> words.add(SlackText.line(group, 100)));
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** The message of an open question: what would be done to what, and the two buttons. */
 public final class QuestionMessage {
   private static final int MOST_STEPS = 40;
+  private static final int LONGEST_WINDOW = 40_000;
   private static final int MOST_EFFECTS = 8;
   private static final int MOST_ASIDES = 10;
   private static final int MOST_FACTS = 8;
@@ -47,15 +48,36 @@ public final class QuestionMessage {
   }
 
   public SlackMessage of(RunView view, RunView.Question question) {
+    String text =
+        String.join(
+            "\n",
+            SlackText.line(messages.text("question.title", question.ask()), LONGEST),
+            messages.text(
+                "question.where",
+                SlackText.line(view.title(), LONGEST),
+                SlackText.line(view.target().name(), LONGEST)),
+            effect(view, question));
+    return SlackMessage.of(text, blocks(view, question, false));
+  }
+
+  /** The question in a window, which also has room for what each step has seen. */
+  public List<Block> details(RunView view, RunView.Question question) {
+    return blocks(view, question, true);
+  }
+
+  private List<Block> blocks(RunView view, RunView.Question question, boolean whole) {
     List<Block> blocks = new ArrayList<>();
     String title = messages.text("question.title", question.ask());
     blocks.add(Block.Header.of(title));
+    if (title.length() > Block.Header.LONGEST) {
+      blocks.add(Block.Section.of(SlackText.line(question.ask(), 2 * LONGEST)));
+    }
     blocks.add(Block.Section.of(effect(view, question)));
     blocks.add(Block.Section.ofFields(fields(view, question)));
     Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
     List<Block> last = new ArrayList<>();
     Lines.section(asides(question), messages, LONGEST_BESIDE).ifPresent(last::add);
-    last.add(buttons(view, question));
+    last.add(buttons(view, question, whole));
     last.add(
         Block.Context.of(
             progress(question),
@@ -63,28 +85,23 @@ public final class QuestionMessage {
                 "question.elsewhere", SlackText.code("tasuki approve " + view.id(), LONGEST)),
             open(view)));
     int room =
-        SlackMessage.LONGEST_BLOCKS - SlackMessage.length(blocks) - SlackMessage.length(last);
-    blocks.addAll(steps(view, question, room - RESERVE));
+        (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
+            - SlackMessage.length(blocks)
+            - SlackMessage.length(last);
+    blocks.addAll(steps(view, question, room - RESERVE, whole));
     blocks.addAll(last);
-    String text =
-        SlackText.line(title, LONGEST)
-            + "\n"
-            + messages.text(
-                "question.where",
-                SlackText.line(view.title(), LONGEST),
-                SlackText.line(view.target().name(), LONGEST));
-    return SlackMessage.of(text, blocks);
+    return blocks;
   }
 
   /**
    * The steps in their order, as many as there is room for. The riskiest have room first: who
    * approves has to see them, and is told where the rest stands.
    */
-  private List<Block> steps(RunView view, RunView.Question question, int room) {
+  private List<Block> steps(RunView view, RunView.Question question, int room, boolean whole) {
     IdentityHashMap<RunView.PlannedStep, Block> shown = new IdentityHashMap<>();
     int left = room;
     for (RunView.PlannedStep step : worstFirst(question.steps())) {
-      Optional<Block> block = Lines.section(planned(step), messages);
+      Optional<Block> block = Lines.section(planned(view, step, whole), messages);
       int length = block.map(one -> SlackMessage.length(List.of(one))).orElse(0);
       if (length > left || shown.size() == MOST_STEPS) {
         break;
@@ -133,7 +150,7 @@ public final class QuestionMessage {
   }
 
   /** One that this build does not know may be anything. */
-  private static Risk risk(String word) {
+  public static Risk risk(String word) {
     return Arrays.stream(Risk.values())
         .filter(risk -> risk.word().equals(word))
         .findFirst()
@@ -169,19 +186,14 @@ public final class QuestionMessage {
 
   private List<String> fields(RunView view, RunView.Question question) {
     List<String> fields = new ArrayList<>();
-    fields.add(field("environment", SlackText.line(view.target().environment(), LONGEST)));
-    fields.add(field("target", SlackText.line(view.target().name(), LONGEST)));
-    fields.add(field("requested-by", SlackText.line(view.requester().name(), LONGEST)));
-    fields.add(field("risk", SlackText.line(question.risk(), LONGEST)));
     fields.add(
         field(
-            "policy",
-            messages.text(
-                "policy.not-requester",
-                SlackText.line(Policies.needed(question, messages), LONGEST),
-                SlackText.line(view.requester().name(), LONGEST))));
+            "target",
+            SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST)));
+    fields.add(field("risk", messages.text("risk." + risk(question.risk()).word())));
+    fields.add(field("policy", policy(view, question)));
     fields.add(field("expires", SlackText.date(question.expires())));
-    fields.add(field("run", SlackText.code(view.id(), LONGEST)));
+    fields.add(field("requested-by", SlackText.line(view.requester().name(), LONGEST)));
     if (!question.confirm().isEmpty()) {
       fields.add(
           field(
@@ -191,6 +203,21 @@ public final class QuestionMessage {
     view.alert()
         .ifPresent(alert -> fields.add(field("alert", SlackText.line(alert.name(), LONGEST))));
     return fields;
+  }
+
+  private String policy(RunView view, RunView.Question question) {
+    String needed = SlackText.line(Policies.needed(question, messages), LONGEST);
+    // Names with a colon are of alerts and schedules, which decide nothing anyway.
+    String not =
+        Stream.concat(
+                Stream.of(view.requester().name()),
+                question.excluded().stream().map(RunView.Excluded::person))
+            .filter(name -> !name.contains(":"))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return not.isEmpty()
+        ? needed
+        : messages.text("policy.not-requester", needed, SlackText.line(not, LONGEST));
   }
 
   private String field(String key, String value) {
@@ -229,19 +256,19 @@ public final class QuestionMessage {
     return lines;
   }
 
-  private List<String> planned(RunView.PlannedStep step) {
+  private List<String> planned(RunView view, RunView.PlannedStep step, boolean whole) {
     List<String> lines = new ArrayList<>();
     lines.add(
         messages.text(
             "step.title",
-            SlackText.line(step.path(), LONGEST),
+            SlackText.line(WaitMessage.title(view, step.path()), LONGEST),
             SlackText.code(step.action(), LONGEST),
-            SlackText.line(step.risk(), 60)));
+            messages.text("risk." + risk(step.risk()).word())));
     step.effects().stream()
         .limit(MOST_EFFECTS)
         .forEach(effect -> lines.add("• " + effect(effect, LONGEST / 2)));
     facts("step.input", step.input()).ifPresent(lines::add);
-    facts("step.facts", step.facts()).ifPresent(lines::add);
+    facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
     lines.add(
         messages.text(
             "step.undo",
@@ -274,7 +301,7 @@ public final class QuestionMessage {
     return SlackText.line(fact.getKey(), 60) + " " + SlackText.code(value, 100);
   }
 
-  private Block buttons(RunView view, RunView.Question question) {
+  private Block buttons(RunView view, RunView.Question question, boolean whole) {
     String value =
         new QuestionReference(view.id(), question.gate(), question.revision(), question.digest())
             .text();
@@ -305,7 +332,11 @@ public final class QuestionMessage {
                 QuestionReference.DENY,
                 value,
                 "danger",
-                Optional.empty())));
+                Optional.empty()),
+            Block.Button.of(
+                messages.text(whole ? "button.refresh" : "button.details"),
+                RunButtons.DETAILS,
+                view.id())));
   }
 
   /** New for every revision, as Slack asks; the gate's path may be longer than an id. */

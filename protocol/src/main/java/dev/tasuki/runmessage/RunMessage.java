@@ -4,8 +4,14 @@ import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.blockkit.StartOffer;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.message.ShortText;
+import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -17,11 +23,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
   private static final int MOST_CHANGES = 4;
+  private static final int MOST_PROPOSALS = 3;
+  private static final int MOST_LINES = 100;
+  private static final int LONGEST_RESULT = 700;
   private static final int LONGEST_LINE = 250;
   private static final int LONGEST_REASON = 400;
   private static final String INDENT = "\u2003";
@@ -37,71 +45,85 @@ public final class RunMessage {
   }
 
   public SlackMessage of(RunView view) {
+    return SlackMessage.of(
+        SlackText.line(title(view), LONGEST_LINE) + "\n" + String.join("\n", summary(view, 0)),
+        blocks(view));
+  }
+
+  public List<Block> blocks(RunView view) {
     List<Block> blocks = new ArrayList<>();
+    blocks.add(Block.Header.of(title(view)));
+    blocks.addAll(Lines.sections(summary(view, MOST_CHANGES)));
+    blocks.addAll(buttons(view, "button.details"));
+    blocks.add(Block.Context.of(smallPrint(view)));
+    return blocks;
+  }
+
+  /** What is behind the button "Details": also parameters and steps. */
+  public List<Block> details(RunView view) {
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(Block.Header.of(title(view)));
+    blocks.addAll(Lines.sections(summary(view, MOST_LINES)));
+    Lines.section(
+            view.parameters().entrySet().stream()
+                .map(given -> SlackText.code(given.getKey() + "=" + given.getValue(), LONGEST_LINE))
+                .toList(),
+            messages)
+        .ifPresent(blocks::add);
+    List<String> steps = steps(view);
+    blocks.addAll(Lines.sections(steps.stream().limit(MOST_LINES).toList()));
+    if (steps.size() > MOST_LINES) {
+      blocks.add(
+          Block.Context.of(messages.text("more", Integer.toString(steps.size() - MOST_LINES))));
+    }
+    blocks.addAll(buttons(view, "button.refresh"));
+    blocks.add(Block.Context.of(smallPrint(view)));
+    return blocks;
+  }
+
+  private String title(RunView view) {
     String title =
         messages.text(
             "run.title",
             symbol(view.state()),
-            view.title(),
+            ShortText.of(view.title(), 80),
             view.target().name(),
             messages.text("state." + view.state().word()));
-    blocks.add(Block.Header.of(title));
-    blocks.add(Block.Section.of(top(view)));
-    Lines.section(steps(view), messages).ifPresent(blocks::add);
-    blocks.add(Block.Context.of(smallPrint(view)));
-    String text = SlackText.line(title, LONGEST_LINE) + "\n" + now(view);
-    return SlackMessage.of(text, blocks);
+    return view.mode() == Mode.EXECUTE
+        ? title
+        : messages.text("run.title." + view.mode().word(), title);
   }
 
-  private String top(RunView view) {
+  private List<String> summary(RunView view, int mostChanges) {
     List<String> lines = new ArrayList<>();
-    String nothing = messages.text("nothing");
-    lines.add(
-        messages.text(
-            "run.wrong",
-            view.wrong().isEmpty()
-                ? nothing
-                : SlackText.line(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
+    if (!view.wrong().isEmpty()) {
+      lines.add(
+          messages.text(
+              "run.wrong", SlackText.line(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
+    }
     if (!view.reason().isEmpty()) {
       lines.add(messages.text("run.reason", SlackText.line(view.reason(), LONGEST_REASON)));
     }
-    lines.add(messages.text("run.changed", view.changes().isEmpty() ? nothing : ""));
-    int hidden = Math.max(0, view.changes().size() - MOST_CHANGES);
+    lines.add(
+        messages.text("run.changed", view.changes().isEmpty() ? messages.text("nothing") : ""));
+    int hidden = Math.max(0, view.changes().size() - mostChanges);
     if (hidden > 0) {
       lines.add(INDENT + messages.text("more.before", Integer.toString(hidden)));
     }
     view.changes().stream().skip(hidden).map(this::change).forEach(lines::add);
-    lines.add(messages.text("run.now", now(view)));
-    lines.add(messages.text("run.waiting", waitingFor(view)));
-    lines.add(messages.text("run.next", nextCommand(view)));
-    return String.join("\n", lines);
-  }
-
-  private String now(RunView view) {
-    return SlackText.said(NowText.of(view, language), LONGEST_LINE);
-  }
-
-  private String said(String sentence, int max) {
-    return SlackText.said(Sentences.in(sentence, language), max);
-  }
-
-  private String change(RunView.Change change) {
-    String what = SlackText.line(change.what(), 150);
-    String undo = messages.text("undo." + change.undo().word());
-    return INDENT
-        + "• "
-        + (change.certain() ? what : messages.text("change.uncertain", what))
-        + " ("
-        + undo
-        + ")";
-  }
-
-  private String waitingFor(RunView view) {
-    if (view.state().ended()) {
-      return messages.text("waiting.ended");
+    List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
+    if (waits.isEmpty() || view.state() == RunState.PAUSED || view.state() == RunState.RUNNING) {
+      lines.add(
+          messages.text(
+              view.state().ended() ? "run.result" : "run.now",
+              SlackText.said(NowText.of(view, language), LONGEST_RESULT)));
     }
+    waits.stream().limit(2).forEach(wait -> lines.add(messages.text("run.waiting", wait)));
+    return lines;
+  }
+
+  private List<String> waitingFor(RunView view) {
     List<String> whom = new ArrayList<>();
-    Stopped.resume(view).ifPresent(_ -> whom.add(messages.text("waiting.paused")));
     for (RunView.Question question : view.questions()) {
       whom.add(
           messages.text(
@@ -120,49 +142,75 @@ public final class RunMessage {
       whom.add(
           messages.text(
               Stopped.frozen(held) ? "waiting.frozen" : "waiting.held",
-              SlackText.line(held.path(), 100),
-              said(held.why(), 150)));
+              SlackText.line(WaitMessage.title(view, held.path()), 100)));
     }
-    return whom.isEmpty()
-        ? messages.text("waiting.nobody")
-        : String.join("; ", whom.subList(0, Math.min(2, whom.size())));
+    view.locks().stream().filter(lock -> !lock.held()).map(this::queued).forEach(whom::add);
+    return whom;
   }
 
-  /** Whether a way on can be named before anybody has looked what happened. */
-  private static boolean goesOn(RunView.Held held) {
-    return !held.unknown() && Stopped.way(held).isPresent();
+  private String queued(RunView.Lock lock) {
+    String key = SlackText.line(lock.key(), 200);
+    return lock.holder()
+        .filter(_ -> lock.place() > 0)
+        .map(
+            holder ->
+                messages.text(
+                    "waiting.lock",
+                    key,
+                    Integer.toString(lock.place()),
+                    SlackText.code(holder, LONGEST_LINE)))
+        .orElseGet(() -> messages.text("waiting.lock.asked", key));
   }
 
-  private static String nextCommand(RunView view) {
-    List<String> commands = new ArrayList<>();
-    commands.add(SlackText.code("/runbook status " + view.id(), LONGEST_LINE));
-    Optional<String> resume = Stopped.resume(view);
-    if (resume.isPresent()) {
-      commands.add(SlackText.code(resume.get(), LONGEST_LINE));
-    } else if (!view.questions().isEmpty()) {
-      commands.add(SlackText.code("tasuki approve " + view.id(), LONGEST_LINE));
-    } else if (!view.forms().isEmpty()) {
-      commands.add(SlackText.code(answer(view, view.forms().getFirst()), LONGEST_LINE));
-    } else if (!view.held().isEmpty() && goesOn(view.held().getFirst())) {
-      RunView.Held held = view.held().getFirst();
-      commands.add(
-          SlackText.code(
-              "tasuki " + Stopped.way(held).orElseThrow() + " " + view.id() + " " + held.path(),
-              LONGEST_LINE));
-    } else {
-      commands.add(SlackText.code("tasuki show " + view.id(), LONGEST_LINE));
+  private List<Block> buttons(RunView view, String details) {
+    List<Block.Button> buttons = new ArrayList<>();
+    if (view.state().ended()
+        && view.mode() != Mode.EXECUTE
+        && (view.state() == RunState.DONE
+            || view.alert().filter(AlertOrigin::proposed).isPresent())) {
+      buttons.add(button(view, "button.execute", RunButtons.EXECUTE).primary());
     }
-    return String.join(" · ", commands);
+    buttons.add(button(view, details, RunButtons.DETAILS));
+    if (!view.state().ended()) {
+      buttons.add(
+          view.state() == RunState.PAUSED
+              ? button(view, "button.resume", RunButtons.RESUME)
+              : button(view, "button.pause", RunButtons.PAUSE));
+      buttons.add(button(view, "button.stop", RunButtons.STOP));
+    }
+    List<Block> blocks = new ArrayList<>();
+    view.proposals().stream()
+        .limit(MOST_PROPOSALS)
+        .forEach(next -> blocks.add(proposal(view, next)));
+    blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
+    return blocks;
   }
 
-  public static String answer(RunView view, RunView.Form form) {
-    String fields =
-        form.fields().stream()
-            .filter(RunView.Field::required)
-            .map(field -> " " + field.name() + "=VALUE")
-            .collect(Collectors.joining());
-    String checked = form.checklist().isEmpty() ? "" : " --checked";
-    return "tasuki answer " + view.id() + " " + form.path() + fields + checked;
+  private Block proposal(RunView view, RunView.Proposal next) {
+    Optional<String> target = Optional.of(view.target()).filter(Target::isPlace).map(Target::name);
+    return Block.Row.of(
+        messages.text("run.proposal", SlackText.code(next.runbook(), 100)),
+        new StartOffer(next.runbook(), target, next.parameters(), view.reason())
+            .button(messages.text("button.start")));
+  }
+
+  private Block.Button button(RunView view, String label, String action) {
+    return Block.Button.of(messages.text(label), action, view.id());
+  }
+
+  private String said(String sentence, int max) {
+    return SlackText.said(Sentences.in(sentence, language), max);
+  }
+
+  private String change(RunView.Change change) {
+    String what = SlackText.line(change.what(), 150);
+    String undo = messages.text("undo." + change.undo().word());
+    return INDENT
+        + "• "
+        + (change.certain() ? what : messages.text("change.uncertain", what))
+        + " ("
+        + undo
+        + ")";
   }
 
   private List<String> steps(RunView view) {
@@ -185,9 +233,17 @@ public final class RunMessage {
     parts.add(SlackText.code(view.id(), LONGEST_LINE));
     parts.add(SlackText.link(pages.apply(view.id()), messages.text("run.open")));
     parts.add(messages.text("run.requester", SlackText.line(view.requester().name(), 100)));
-    parts.add(messages.text("run.mode", view.mode().word()));
+    List<String> approvers =
+        view.changes().stream().flatMap(change -> change.approvedBy().stream()).distinct().toList();
+    if (!approvers.isEmpty()) {
+      parts.add(messages.text("run.approvers", SlackText.line(String.join(", ", approvers), 100)));
+    }
     parts.add(messages.text("run.started", SlackText.date(view.started())));
-    view.notes().stream().limit(3).map(n -> said(n, LONGEST_LINE)).forEach(parts::add);
+    view.notes().stream()
+        .filter(note -> !note.startsWith(ChatNotes.FAILED))
+        .limit(3)
+        .map(n -> said(n, LONGEST_LINE))
+        .forEach(parts::add);
     return parts;
   }
 

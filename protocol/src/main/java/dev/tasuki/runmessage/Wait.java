@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run waits for that has no buttons: an order about a held step, an answer to a form, or the
- * end of a pause.
+ * What a run waits for other than an approval: an order about a held step, an answer to a form, or
+ * the end of a pause.
  */
 public sealed interface Wait {
   /** Names it among the messages of the run. */
@@ -42,7 +42,7 @@ public sealed interface Wait {
   record Answer(RunView.Form form) implements Wait {
     @Override
     public String key() {
-      return "wait:form:" + form.path() + ":" + form.revision();
+      return formKey(form.path(), form.revision());
     }
 
     @Override
@@ -77,5 +77,9 @@ public sealed interface Wait {
       waits.add(new Resume(paused));
     }
     return waits;
+  }
+
+  static String formKey(String path, int revision) {
+    return "wait:form:" + path + ":" + revision;
   }
 }

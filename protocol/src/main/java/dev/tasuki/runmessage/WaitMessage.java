@@ -4,6 +4,7 @@ import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.NowText;
@@ -47,24 +48,76 @@ public final class WaitMessage {
       wait.since()
           .ifPresent(since -> lines.add(messages.text("wait.still", SlackText.date(since))));
     }
-    String link = SlackText.link(around.pages().apply(view.id()), messages.text("run.open"));
-    lines.add((called.isEmpty() ? title : title + " " + called) + " · " + link);
+    lines.add(called.isEmpty() ? title : title + " " + called);
     lines.addAll(why(view, wait));
     if (!paged.isEmpty()) {
       lines.add(paged);
     }
-    return SlackMessage.of(title, Lines.section(lines, messages).stream().toList());
+    return SlackMessage.of(title + " " + called, blocks(view, wait, lines));
+  }
+
+  /** The same for a window, in which nobody is called. */
+  public List<Block> details(RunView view, Wait wait) {
+    return blocks(view, wait, why(view, wait));
+  }
+
+  private List<Block> blocks(RunView view, Wait wait, List<String> lines) {
+    List<Block> blocks = new ArrayList<>(Lines.sections(lines));
+    List<Block.Button> buttons =
+        switch (wait) {
+          case Wait.Order(var held) ->
+              held.ways().stream()
+                  .map(
+                      way ->
+                          Block.Button.of(
+                              messages.text("button." + wayKey(held, way)),
+                              RunButtons.way(way),
+                              StepReference.text(view, held.path(), held.revision())))
+                  .toList();
+          case Wait.Answer(var form) ->
+              List.of(
+                  Block.Button.of(
+                          messages.text("button.answer"),
+                          RunButtons.ANSWER,
+                          StepReference.text(view, form.path(), form.revision()))
+                      .primary());
+          case Wait.Resume _ ->
+              List.of(
+                  Block.Button.of(messages.text("button.resume"), RunButtons.RESUME, view.id()));
+        };
+    if (!buttons.isEmpty()) {
+      blocks.add(new Block.Actions(Json.digestOfText(wait.key()), buttons));
+    }
+    blocks.add(
+        Block.Context.of(
+            messages.text(
+                "question.elsewhere", SlackText.code("tasuki show " + view.id(), LONGEST)),
+            SlackText.link(around.pages().apply(view.id()), messages.text("run.open"))));
+    return blocks;
   }
 
   /** What remains of the message once nobody is waited for there. */
-  public SlackMessage over(RunView view) {
+  public SlackMessage over(RunView view, WaitKey key) {
     String text =
         messages.text(
             "wait.over",
             SlackText.line(view.title(), LONGEST),
             SlackText.line(view.target().name(), LONGEST),
             SlackText.said(NowText.of(view, language), LONGEST));
-    return SlackMessage.of(text, List.of(Block.Section.of(text)));
+    List<String> lines = new ArrayList<>(List.of(text));
+    view.answers().stream()
+        .filter(
+            answer ->
+                answer.what().equals(RunView.Answered.ANSWER)
+                    && key.about().equals(Wait.formKey(answer.path(), answer.revision())))
+        .forEach(
+            answer ->
+                lines.add(
+                    messages.text(
+                        "wait.answered",
+                        SlackText.line(answer.person(), 100),
+                        SlackText.date(answer.at()))));
+    return SlackMessage.of(text, Lines.sections(lines));
   }
 
   private static String kind(Wait wait) {
@@ -88,52 +141,37 @@ public final class WaitMessage {
     return switch (wait) {
       case Wait.Order order -> held(view, order.held());
       case Wait.Answer answer ->
-          List.of(
-              messages.text("wait.asked", SlackText.line(answer.form().text(), LONGEST)),
-              messages.text(
-                  "wait.command", SlackText.code(RunMessage.answer(view, answer.form()), LONGEST)));
+          List.of(messages.text("wait.asked", SlackText.lines(answer.form().text(), 4 * LONGEST)));
       case Wait.Resume _ ->
-          List.of(
-              messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)),
-              messages.text(
-                  "wait.command",
-                  SlackText.code(Stopped.resume(view).orElse("tasuki freezes"), LONGEST)));
+          List.of(messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)));
     };
   }
 
   private List<String> held(RunView view, RunView.Held held) {
     List<String> lines = new ArrayList<>();
-    lines.add(messages.text("wait.step", SlackText.line(title(view, held), LONGEST)));
+    lines.add(messages.text("wait.step", SlackText.line(title(view, held.path()), LONGEST)));
     lines.add(
         messages.text("wait.why", SlackText.said(Sentences.in(held.why(), language), 2 * LONGEST)));
     if (held.unknown()) {
       lines.add(messages.text("wait.unknown"));
     }
-    List<String> commands = new ArrayList<>();
-    for (String way : held.ways()) {
-      String command = SlackText.code(Stopped.command(view, held, way), LONGEST);
-      commands.add("• " + messages.text(meaning(held, way), command));
-    }
-    if (!commands.isEmpty()) {
-      lines.add(messages.text("wait.ways"));
-      lines.addAll(commands);
-    }
+
     return lines;
   }
 
   /** Of what nobody knows, some ways on say what happened. */
-  private static String meaning(RunView.Held held, String way) {
+  public static String wayKey(RunView.Held held, String way) {
     return switch (way) {
-      case "retry", "skip", "done" -> (held.unknown() ? "wait.way.unknown." : "wait.way.") + way;
-      default -> "wait.way." + way;
+      case "retry", "skip", "done" -> (held.unknown() ? "way.unknown." : "way.") + way;
+      default -> "way." + way;
     };
   }
 
-  private static String title(RunView view, RunView.Held held) {
+  static String title(RunView view, String path) {
     return view.steps().stream()
-        .filter(step -> step.path().equals(held.path()) && !step.title().isEmpty())
+        .filter(step -> step.path().equals(path) && !step.title().isEmpty())
         .map(StepView::title)
         .findFirst()
-        .orElse(held.path());
+        .orElse(path);
   }
 }

@@ -76,20 +76,29 @@ public record RunView(
 
   /** The same run with what is known of its running steps beyond what it remembers itself. */
   public RunView withProgress(String nowInstead, List<StepView> stepsInstead) {
-    return with(nowInstead, stepsInstead, locks, answers);
+    return with(nowInstead, stepsInstead, locks, answers, notes);
   }
 
   /** The same run, with what its locks say of it now. */
   public RunView withLocks(List<Lock> locksInstead) {
-    return with(now, steps, locksInstead, answers);
+    return with(now, steps, locksInstead, answers, notes);
   }
 
   /** The same run with other answers. */
   public RunView withAnswers(List<Answered> answersInstead) {
-    return with(now, steps, locks, answersInstead);
+    return with(now, steps, locks, answersInstead, notes);
   }
 
-  private RunView with(String now, List<StepView> steps, List<Lock> locks, List<Answered> answers) {
+  RunView withNotes(List<String> notesInstead) {
+    return with(now, steps, locks, answers, notesInstead);
+  }
+
+  private RunView with(
+      String now,
+      List<StepView> steps,
+      List<Lock> locks,
+      List<Answered> answers,
+      List<String> notes) {
     return new RunView(
         id,
         firstRunId,

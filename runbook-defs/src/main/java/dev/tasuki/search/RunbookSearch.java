@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * more the fewer runbooks have it, and more in a title than in a summary.
  */
 public final class RunbookSearch {
+  private static final int NEAREST = 5;
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
   private final List<Indexed> all;
@@ -98,6 +99,22 @@ public final class RunbookSearch {
                 .reversed()
                 .thenComparing(one -> one.runbook().definition().id()))
         .toList();
+  }
+
+  /**
+   * What a person finds by words.
+   *
+   * @param fitting those that have all of the words, or name all of them as alerts
+   * @param nearest a few that have some of them
+   */
+  public record Found(List<Ranked> fitting, List<Ranked> nearest) {}
+
+  /** The search of the command line and of Slack. */
+  public Found search(List<String> words) {
+    List<Ranked> ranked = rank(words, "", String.join(" ", words));
+    return new Found(
+        ranked.stream().filter(one -> one.complete() || one.alerts() == words.size()).toList(),
+        ranked.stream().limit(NEAREST).toList());
   }
 
   private record Question(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.SlackRouting;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.starter.slack.SlackSigning;
@@ -35,7 +36,9 @@ class SlackRoutesTest {
             "C0",
             "T0",
             new SecretReference("env:BOT"),
-            List.of(new SecretReference("env:SIGNING")));
+            List.of(new SecretReference("env:SIGNING")),
+            Optional.empty(),
+            SlackRouting.NONE);
     return StarterFixture.configuration("127.0.0.1:1", slack);
   }
 
@@ -80,6 +83,25 @@ class SlackRoutesTest {
       // Nobody in this configuration has a Slack user: verified, understood, and told so.
       assertThat(answered.body()).contains("U0ALICE", "TSK310");
 
+      String huge = HELP + "&x=" + "a".repeat(10_000_000);
+      assertThat(
+              post(
+                      at,
+                      "/slack/commands",
+                      huge,
+                      Optional.of(SlackSigning.of(SECRET, StarterFixture.NOW, huge)))
+                  .statusCode())
+          .isEqualTo(413);
+      for (String rubbish : List.of("payload=%7B", "payload=%zz")) {
+        assertThat(
+                post(
+                        at,
+                        "/slack/interactivity",
+                        rubbish,
+                        Optional.of(SlackSigning.of(SECRET, StarterFixture.NOW, rubbish)))
+                    .statusCode())
+            .isEqualTo(400);
+      }
       HttpResponse<String> forged = post(at, "/slack/commands", HELP + "&x=1", signature);
       assertThat(forged.statusCode()).isEqualTo(401);
       assertThat(forged.body()).contains("TSK310", "nothing was changed");

@@ -57,6 +57,7 @@ public final class Sentences {
                 "accounts",
                 "requests",
                 "journal",
+                "slack",
                 "systems",
                 "trials",
                 "catalogue",

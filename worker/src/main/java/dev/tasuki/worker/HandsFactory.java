@@ -25,6 +25,7 @@ import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.container.PodWorks;
 import dev.tasuki.kubernetes.node.Uploads;
+import dev.tasuki.kubernetes.read.ListChoices;
 import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
@@ -46,6 +47,7 @@ import dev.tasuki.trust.Trust;
 import dev.tasuki.workflow.TaskQueues;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
+import io.temporal.activity.Activity;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -144,6 +146,7 @@ final class HandsFactory {
       WorkerCounts counts,
       Journal journal,
       Systems systems,
+      Verifier verifier,
       MoreHands more) {
     Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -166,6 +169,7 @@ final class HandsFactory {
     engine.add(new WhoCancelled(client));
     engine.add(new AskForSwitches(client));
     engine.add(new StoreEvidence(store));
+    engine.add(new ListChoices(clusters, verifier, InstantSource.system()));
     Optional<Slack> slack = configuration.slack();
     Optional<SlackApi> slackApi = Optional.empty();
     if (slack.isPresent()) {
@@ -179,8 +183,7 @@ final class HandsFactory {
               new WebUi(configuration)::of,
               pager::run);
       engine.add(
-          counts.counted(
-              new Announcer(api, slack.get().channel(), configuration.language(), around)));
+          counts.counted(new Announcer(api, announcing(configuration, slack.get()), around)));
       engine.add(
           counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
       engine.add(
@@ -213,5 +216,19 @@ final class HandsFactory {
         store,
         configuration.worker().restoredAt(),
         journal);
+  }
+
+  private static Announcer.Settings announcing(TasukiConfiguration configuration, Slack slack) {
+    return new Announcer.Settings(
+        view -> slack.routing().of(view.runbook(), view.target(), slack.channel()),
+        channel -> slack.routing().language(channel).orElse(configuration.language()),
+        announcement ->
+            Activity.getExecutionContext().getInfo().getAttempt() == 1
+                && configuration
+                    .worker()
+                    .restoredAt()
+                    .filter(announcement.view().started()::isBefore)
+                    .isEmpty(),
+        InstantSource.system());
   }
 }

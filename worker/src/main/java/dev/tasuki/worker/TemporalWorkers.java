@@ -13,6 +13,8 @@ import dev.tasuki.switches.SwitchesOfNamespace;
 import dev.tasuki.targetcount.TargetCountOfRun;
 import dev.tasuki.workflow.RunbookWorkflow;
 import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflow.chat.ChoicesOfCluster;
+import dev.tasuki.workflow.chat.LastNews;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
 import io.temporal.worker.Worker;
@@ -66,6 +68,7 @@ final class TemporalWorkers {
         ReviewOfRun.register(worker, verifier, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         BreakersOfTarget.register(worker, verifier, configuration.language());
+        worker.registerWorkflowImplementationTypes(LastNews.class, ChoicesOfCluster.class);
         FairLock.register(worker, configuration.language());
         worker.registerWorkflowImplementationTypes(Remembering.class, TargetCountOfRun.class);
         worker.registerActivitiesImplementations(new WatchOfLock(client), new RunChains(client));

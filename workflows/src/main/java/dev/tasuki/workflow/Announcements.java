@@ -2,12 +2,18 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Announced;
+import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.RunView;
+import dev.tasuki.workflow.chat.LastNewsWorkflow;
+import io.temporal.api.enums.v1.ParentClosePolicy;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.Async;
+import io.temporal.workflow.ChildWorkflowOptions;
+import io.temporal.workflow.ChildWorkflowStub;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
@@ -23,6 +29,9 @@ import java.util.function.Supplier;
  * in three seconds, always the latest view. What goes wrong here never hurts the run.
  */
 final class Announcements {
+  /** Histories of earlier builds start no workflow for it. */
+  private static final String LAST_NEWS = "tasuki-last-news";
+
   private static final Duration BETWEEN = Duration.ofSeconds(3);
   private static final TimerOptions PAUSE =
       TimerOptions.newBuilder().setSummary("gathers news for people").build();
@@ -51,6 +60,14 @@ final class Announcements {
   private final HeldReminders reminders = new HeldReminders(this::remind);
   private Duration again = AGAIN;
   private boolean comesAgain;
+
+  /** Since when something is unsent, also where it only waits for its turn. */
+  private Optional<Instant> behind = Optional.empty();
+
+  /** No announcement has failed since all was sent, so that no message is there unknown. */
+  private boolean complete = true;
+
+  private Optional<Instant> turn = Optional.empty();
 
   /**
    * Nothing is sent before {@link #begin}.
@@ -102,7 +119,65 @@ final class Announcements {
     var _ = handOver();
     if (wanted) {
       var _ = send();
+      if (behind.isPresent()
+          && Workflow.getVersion(LAST_NEWS, Workflow.DEFAULT_VERSION, 1)
+              != Workflow.DEFAULT_VERSION) {
+        leaveLastNews();
+      }
     }
+  }
+
+  /** The view for whoever asks, with a note while Slack is behind. */
+  RunView noted(RunView shown) {
+    return untold
+        .or(() -> behind.filter(_ -> ending))
+        .map(since -> ChatNotes.behind(shown, since))
+        .orElse(shown);
+  }
+
+  /** The run closes, and its parent goes on, without waiting for Slack. */
+  private void leaveLastNews() {
+    ChildWorkflowStub child =
+        Workflow.newUntypedChildWorkflowStub(
+            LastNewsWorkflow.TYPE,
+            ChildWorkflowOptions.newBuilder()
+                .setWorkflowId(LastNewsWorkflow.idOf(reference.firstRunId()))
+                .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
+                .build());
+    var _ = child.executeAsync(Void.class, announcement(view.get())).exceptionally(_ -> null);
+    RuntimeException failure = child.getExecution().getFailure();
+    if (failure != null) {
+      interpreter.note(ChatNotes.FAILED + failure.getMessage());
+    }
+  }
+
+  /** Another execution of the run, as before a reset, may have posted more. */
+  private Announcement announcement(RunView now) {
+    return reminders
+        .announcement(now, reference, messages)
+        .knowing(
+            messages, complete && Workflow.getInfo().getRunId().equals(reference.firstRunId()));
+  }
+
+  private void waitForTurn(Instant began, Duration after) {
+    behind = behind.or(() -> Optional.of(began));
+    Instant due = Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(after);
+    if (ending || turn.filter(at -> at.isBefore(due.plus(BETWEEN))).isPresent()) {
+      return;
+    }
+    if (untold.isEmpty() && due.isAfter(behind.orElse(began).plus(AGAIN))) {
+      untold = behind;
+      waiting.untold(untold);
+    }
+    turn = Optional.of(due);
+    var _ =
+        Workflow.newTimer(after, MISSED)
+            .thenApply(
+                _ -> {
+                  turn = turn.filter(at -> !at.equals(due));
+                  behind.ifPresent(_ -> remind());
+                  return changed;
+                });
   }
 
   private void keepUpToDate() {
@@ -130,14 +205,14 @@ final class Announcements {
     try {
       Announced announced =
           Workflow.newUntypedActivityStub(ActivityPolicies.announcing())
-              .execute(
-                  ActivityNames.ANNOUNCE,
-                  Announced.class,
-                  reminders.announcement(now, reference, messages));
+              .execute(ActivityNames.ANNOUNCE, Announced.class, announcement(now));
       messages = announced.messages();
-      told();
+      complete = announced.complete();
+      announced.later().ifPresentOrElse(later -> waitForTurn(began, later.after()), this::told);
     } catch (ActivityFailure e) {
-      interpreter.note("People could not be told in chat: " + why(e));
+      interpreter.note(ChatNotes.FAILED + why(e));
+      complete = false;
+      behind = behind.or(() -> Optional.of(began));
       missed(began);
     }
     if (!ending) {
@@ -153,6 +228,7 @@ final class Announcements {
   }
 
   private void told() {
+    behind = Optional.empty();
     if (untold.isPresent()) {
       untold = Optional.empty();
       again = AGAIN;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Where a run hears people and other workflows. An object of its own: a workflow that is a listener
@@ -38,6 +39,7 @@ final class RunHandlers implements RunOperations {
   private final Signatures signatures;
   private final RunJournal journal;
   private final LiveLines lines;
+  private final UnaryOperator<RunView> noted;
   private final Consumer<Event> inbox;
   private final Consumer<List<RunOrder>> heard;
 
@@ -53,12 +55,14 @@ final class RunHandlers implements RunOperations {
       Signatures signatures,
       RunJournal journal,
       LiveLines lines,
+      UnaryOperator<RunView> noted,
       Consumer<Event> inbox,
       Consumer<List<RunOrder>> heard) {
     this.run = run;
     this.signatures = signatures;
     this.journal = journal;
     this.lines = lines;
+    this.noted = noted;
     this.inbox = inbox;
     this.heard = heard;
   }
@@ -205,7 +209,7 @@ final class RunHandlers implements RunOperations {
 
   @Override
   public RunView view() {
-    return lines.over(run.get().view());
+    return noted.apply(lines.over(run.get().view()));
   }
 
   private static void allowed(Runnable check) {

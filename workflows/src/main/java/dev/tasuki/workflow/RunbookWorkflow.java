@@ -83,7 +83,14 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     started = Started.read(arguments, lines, waiting);
     journal = journalOf.apply(started);
     Workflow.registerListener(
-        new RunHandlers(this::interpreter, signatures, journal, lines, inbox::add, this::heard));
+        new RunHandlers(
+            this::interpreter,
+            signatures,
+            journal,
+            lines,
+            started::noted,
+            inbox::add,
+            this::heard));
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.StartRecord;
+import dev.tasuki.run.RunView;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.workflow.Workflow;
@@ -80,5 +81,10 @@ sealed interface Started {
     } catch (RunbookException e) {
       return new Refused(e.error(), String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The view with what is known of its messages to people. */
+  default RunView noted(RunView view) {
+    return this instanceof Fine fine ? fine.announcements().noted(view) : view;
   }
 }

@@ -17,6 +17,7 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.signature.Verifier;
+import dev.tasuki.workflow.chat.LastNews;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
@@ -92,6 +93,7 @@ abstract class OnTestServer {
 
   private static Worker register(Worker worker, Verifier verifier) {
     RunbookWorkflow.register(worker, verifier);
+    worker.registerWorkflowImplementationTypes(LastNews.class);
     FairLock.register(worker, Locale.ENGLISH);
     worker.registerActivitiesImplementations(new TestWatch());
     return worker;

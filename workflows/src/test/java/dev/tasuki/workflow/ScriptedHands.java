@@ -29,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Answers every activity, or fails it as told; records what was called. */
@@ -46,6 +47,10 @@ final class ScriptedHands implements DynamicActivity {
   private final ConcurrentSkipListMap<String, SortedMap<String, Object>> outputs =
       new ConcurrentSkipListMap<>();
   private volatile boolean slackDead;
+
+  /** So many announcements are told to come back in ten minutes. */
+  final AtomicInteger outOfTurn = new AtomicInteger();
+
   private volatile Consumer<LockRequest> locks = request -> {};
 
   /** Where requests for locks are carried to. */
@@ -127,6 +132,10 @@ final class ScriptedHands implements DynamicActivity {
   private Announced announce(Announcement announcement) {
     if (slackDead) {
       throw ApplicationFailure.newNonRetryableFailure("no such channel", "TSK406");
+    }
+    if (outOfTurn.getAndDecrement() > 0) {
+      return new Announced(
+          announcement.messages(), Optional.of(new Announced.Later(Duration.ofMinutes(10), true)));
     }
     announced.add(announcement);
     SortedMap<String, String> messages = new TreeMap<>();

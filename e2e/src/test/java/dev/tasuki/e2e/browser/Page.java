@@ -146,8 +146,22 @@ public final class Page implements AutoCloseable {
 
   /** Writes what the window shows now, as PNG. */
   public void picture(Path file) {
-    JsonNode answer =
-        call("Page.captureScreenshot", Json.mapper().createObjectNode().put("format", "png"));
+    picture(file, Json.mapper().createObjectNode());
+  }
+
+  /** The same of one element. */
+  public void picture(Path file, String selector) {
+    ObjectNode options = Json.mapper().createObjectNode();
+    options.set(
+        "clip",
+        evaluate(
+            "(e => { e.scrollIntoView(); const { x, y, width, height } = e.getBoundingClientRect(); return { x, y, width, height, scale: 1 }; })(document.querySelector(%s))"
+                .formatted(Json.write(selector))));
+    picture(file, options);
+  }
+
+  private void picture(Path file, ObjectNode options) {
+    JsonNode answer = call("Page.captureScreenshot", options.put("format", "png"));
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.write(file, Base64.getDecoder().decode(answer.path("data").asText()));

@@ -58,6 +58,10 @@ final class BlockRules {
         rules.text(key, view.get(key), 24, "plain_text");
       }
     }
+    if (!view.containsKey("submit")
+        && blocks.stream().anyMatch(block -> block.containsKey("element"))) {
+      rules.complain("a view with inputs needs submit");
+    }
     rules.most("private_metadata", JsonTrees.text(view.get("private_metadata")).length(), 3000);
     rules.most("callback_id", JsonTrees.text(view.get("callback_id")).length(), 255);
     blocks.forEach(rules::block);
@@ -82,6 +86,9 @@ final class BlockRules {
         List<Map<String, Object>> elements = JsonTrees.list(block.get("elements"));
         some("actions elements", elements.size(), 25);
         elements.forEach(this::button);
+        if (elements.stream().map(e -> e.get("action_id")).distinct().count() < elements.size()) {
+          complain("an action_id stands twice in one block");
+        }
       }
       case "rich_text" -> richText(block);
       case "input" -> input(block);
@@ -101,6 +108,7 @@ final class BlockRules {
               case "text" -> "text";
               case "link" -> "url";
               case "user" -> "user_id";
+              case "usergroup" -> "usergroup_id";
               case "date" -> "format";
               default -> "";
             };
@@ -114,6 +122,9 @@ final class BlockRules {
   }
 
   private void section(Map<String, Object> block) {
+    if (block.containsKey("accessory")) {
+      button(JsonTrees.map(block.get("accessory")));
+    }
     if (block.containsKey("text")) {
       text("section", block.get("text"), 3000, "");
     } else if (!block.containsKey("fields")) {
@@ -149,11 +160,39 @@ final class BlockRules {
   private void input(Map<String, Object> block) {
     text("label", block.get("label"), 2000, "plain_text");
     Map<String, Object> element = JsonTrees.map(block.get("element"));
-    if (!"plain_text_input".equals(element.get("type"))) {
-      complain("unsupported input: " + element.get("type"));
+    if (block.containsKey("hint")) {
+      text("hint", block.get("hint"), 2000, "plain_text");
+    }
+    switch (JsonTrees.text(element.get("type"))) {
+      case "plain_text_input", "url_text_input" ->
+          most("initial_value", JsonTrees.text(element.get("initial_value")).length(), 3000);
+      case "number_input" -> {
+        if (!element.containsKey("is_decimal_allowed")
+            || !JsonTrees.text(element.get("initial_value")).matches("[-+0-9.]*")) {
+          complain("a number_input needs is_decimal_allowed, and a number to begin with");
+        }
+      }
+      case "radio_buttons", "checkboxes" -> options(element, 10);
+      case "static_select", "multi_static_select" -> options(element, 100);
+      case "datetimepicker", "external_select", "multi_external_select" -> {}
+      default -> complain("unsupported input: " + element.get("type"));
     }
     if (element.get("max_length") instanceof Number number) {
       some("max_length", number.intValue(), 3000);
+    }
+  }
+
+  private void options(Map<String, Object> element, int most) {
+    List<Map<String, Object>> options = JsonTrees.list(element.get("options"));
+    some("options", options.size(), most);
+    for (Map<String, Object> option : options) {
+      text("option", option.get("text"), 75, "");
+      some("characters of an option's value", JsonTrees.text(option.get("value")).length(), 150);
+    }
+    if (!options.containsAll(JsonTrees.list(element.get("initial_options")))
+        || (element.containsKey("initial_option")
+            && !options.contains(JsonTrees.map(element.get("initial_option"))))) {
+      complain("an initial option is none of the options");
     }
   }
 

@@ -1,12 +1,15 @@
 package dev.tasuki.sandbox.slack;
 
+import dev.tasuki.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The page's HTML. Everything that comes from a message goes through {@link Markup}. */
 final class ChannelPage {
-  String shell(String channelName, List<SlackUser> users) {
+  String shell(List<SlackUser> users) {
     StringBuilder options = new StringBuilder();
     for (SlackUser user : users) {
       options
@@ -20,70 +23,81 @@ final class ChannelPage {
         <!doctype html><html lang="en"><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <title>Slack stand-in</title><link rel="stylesheet" href="/page.css"></head><body>
-        <header><h1>#%s</h1><p>A stand-in for Slack, on this machine. Buttons and commands send \
-        signed requests to the starter, as Slack does.</p>
-        <label>You are <select id="user">%s</select></label></header>
-        <main id="channel" aria-live="polite"></main>
-        <aside><h2>Only you see this</h2><div id="told" aria-live="polite"></div></aside>
+        <nav><h1>Slack stand-in</h1><p>Buttons and commands send signed requests to the starter, \
+        as Slack does.</p><label>You are <select id="user">%s</select></label>
+        <label>Language <select id="locale"><option value="">–</option>
+        <option value="en-US">English</option><option value="ja-JP">日本語</option></select></label>
+        <div id="channels"></div></nav><main id="channel" aria-live="polite"></main>
         <form id="command"><label for="text">/runbook</label>
         <input id="text" autocomplete="off" placeholder="help"><button>Send</button></form>
         <p id="trouble" role="alert"></p><div id="modal"></div>
         <script src="/page.js"></script></body></html>
         """
-        .formatted(Markup.escape(channelName), options);
+        .formatted(options);
   }
 
   String channel(List<ChannelMessage> messages) {
-    StringBuilder html = new StringBuilder();
-    for (ChannelMessage message : messages) {
-      html.append("<article class=\"")
-          .append(message.thread().isPresent() ? "reply" : "message")
-          .append("\"><p class=\"small\">tasuki · ")
-          .append(Markup.escape(message.ts()))
-          .append(message.edits() > 0 ? " · edited" : "")
-          .append("</p>");
-      if (message.blocks().isEmpty()) {
-        html.append("<p>").append(Markup.mrkdwn(message.text())).append("</p>");
-      }
-      message.blocks().forEach(block -> block(html, message.ts(), block));
-      html.append("</article>");
-    }
-    return html.toString();
+    return channel(messages, List.of());
   }
 
-  String told(List<EphemeralMessage> messages) {
-    StringBuilder html = new StringBuilder();
-    for (EphemeralMessage message : messages.reversed()) {
+  /** With what the reader alone was told, in the order of time. */
+  String channel(List<ChannelMessage> messages, List<EphemeralMessage> told) {
+    SortedMap<String, String> all = new TreeMap<>();
+    messages.forEach(
+        message ->
+            all.put(
+                message.ts(),
+                article(message, message.thread().isPresent() ? "reply" : "message")));
+    told.forEach(message -> all.put(message.ts(), article(message.asMessage(), "ephemeral")));
+    return String.join("", all.values());
+  }
+
+  private static String article(ChannelMessage message, String kind) {
+    StringBuilder html =
+        new StringBuilder(
+            "<article class=\"%s\"><p class=\"from\"><b>Tasuki</b> <span>APP</span> %s<button data-about=\"%s\">Start a runbook</button></p>"
+                .formatted(
+                    kind,
+                    Markup.date(message.ts().substring(0, message.ts().indexOf('.'))),
+                    Markup.escape(message.ts())));
+    if (message.blocks().isEmpty()) {
       html.append("<p>").append(Markup.mrkdwn(message.text())).append("</p>");
     }
-    return html.toString();
+    message.blocks().forEach(block -> block(html, message.ts(), block));
+    return html.append("</article>").toString();
   }
 
   String modal(OpenView open) {
-    StringBuilder html = new StringBuilder("<form id=\"view\"><h2>");
-    html.append(text(open.view().get("title"))).append("</h2>");
+    StringBuilder html =
+        new StringBuilder(
+            "<form id=\"view\"><h1>" + text(open.view().get("title")) + "</h1><section>");
     for (Map<String, Object> block : JsonTrees.list(open.view().get("blocks"))) {
-      if ("input".equals(block.get("type"))) {
-        html.append("<label>")
-            .append(text(block.get("label")))
-            .append("<textarea name=\"text\" required></textarea></label>");
+      if (block.containsKey("element")) {
+        html.append(FieldHtml.of(open, Json.mapper().valueToTree(block)));
       } else {
         block(html, "", block);
       }
     }
-    return html.append("<button class=\"danger\">")
-        .append(text(open.view().get("submit")))
-        .append("</button><button type=\"button\" id=\"cancel\">")
+    html.append("</section><footer><button type=\"button\" id=\"cancel\">")
         .append(text(open.view().get("close")))
-        .append("</button></form>")
-        .toString();
+        .append("</button>");
+    if (open.view().containsKey("submit")) {
+      html.append("<button class=\"primary\">")
+          .append(text(open.view().get("submit")))
+          .append("</button>");
+    }
+    return html.append("</footer></form>").toString();
   }
 
   private static void block(StringBuilder html, String ts, Map<String, Object> block) {
     switch (JsonTrees.text(block.get("type"))) {
       case "header" -> html.append("<h2>").append(text(block.get("text"))).append("</h2>");
       case "section" -> {
-        if (block.containsKey("text")) {
+        if (block.containsKey("accessory")) {
+          html.append("<div class=\"row\"><p>").append(text(block.get("text"))).append("</p>");
+          button(html, ts, JsonTrees.map(block.get("accessory")));
+          html.append("</div>");
+        } else if (block.containsKey("text")) {
           html.append("<p>").append(text(block.get("text"))).append("</p>");
         }
         List<Map<String, Object>> fields = JsonTrees.list(block.get("fields"));
@@ -95,7 +109,8 @@ final class ChannelPage {
       }
       case "context" -> {
         html.append("<p class=\"small\">");
-        JsonTrees.list(block.get("elements")).forEach(e -> html.append(text(e)).append(' '));
+        JsonTrees.list(block.get("elements"))
+            .forEach(e -> html.append("<span>").append(text(e)).append("</span> "));
         html.append("</p>");
       }
       case "actions" -> {
@@ -121,6 +136,7 @@ final class ChannelPage {
     Map<String, Object> style = JsonTrees.map(part.get("style"));
     return switch (JsonTrees.text(part.get("type"))) {
       case "user" -> Markup.mention(JsonTrees.text(part.get("user_id")));
+      case "usergroup" -> Markup.mention(JsonTrees.text(part.get("usergroup_id")));
       case "link" -> Markup.link(JsonTrees.text(part.get("url")), text);
       case "date" ->
           part.get("timestamp") instanceof Number at
@@ -134,7 +150,9 @@ final class ChannelPage {
   }
 
   private static void button(StringBuilder html, String ts, Map<String, Object> button) {
-    html.append("<button class=\"")
+    html.append("<button type=\"button\" data-value=\"")
+        .append(Markup.escape(JsonTrees.text(button.get("value"))))
+        .append("\" class=\"")
         .append(Markup.escape(JsonTrees.text(button.get("style"))))
         .append("\" data-message=\"")
         .append(Markup.escape(ts))

@@ -1,4 +1,13 @@
 package dev.tasuki.sandbox.slack;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** Something that one user alone was told. */
-public record EphemeralMessage(String ts, String user, String text) {}
+public record EphemeralMessage(
+    String ts, String user, String text, List<Map<String, Object>> blocks) {
+  ChannelMessage asMessage() {
+    return new ChannelMessage(ts, Optional.empty(), false, text, blocks, Optional.empty(), 0);
+  }
+}

@@ -1,135 +1,300 @@
 package dev.tasuki.sandbox.slack;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
-import java.net.URI;
-import java.util.LinkedHashMap;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.SlackStandIn.Answer;
+import dev.tasuki.slackapp.SlackApp;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Does what people do in Slack: types commands, clicks buttons, fills modals. */
-final class Gestures {
+/** What one user does in Slack: types commands, clicks buttons, fills in windows. */
+public final class Gestures {
+  static final String APP = "A0TASUKI";
+
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final SlackStandIn slack;
   private final Workspace workspace;
-  private final StarterCalls calls;
-  private final SlackStandIn.Options options;
+  private final Sender sender;
 
-  Gestures(Workspace workspace, StarterCalls calls, SlackStandIn.Options options) {
+  /** Who a payload says that it is from, and how it is signed. */
+  record Sender(SlackUser user, String team, String app, Signing signing) {}
+
+  Gestures(SlackStandIn slack, Workspace workspace, Sender sender) {
+    this.slack = slack;
     this.workspace = workspace;
-    this.calls = calls;
-    this.options = options;
+    this.sender = sender;
   }
 
-  StarterCalls.Answered command(
-      URI starter, URI self, SlackUser user, String command, String text, Signing signing)
-      throws InterruptedException {
-    SequencedMap<String, String> form = new LinkedHashMap<>();
-    form.put("team_id", options.team());
-    form.put("team_domain", "sandbox");
-    form.put("channel_id", options.channel());
-    form.put("channel_name", options.channelName());
-    form.put("user_id", user.id());
-    form.put("user_name", user.name());
-    form.put("command", command);
-    form.put("text", escaped(text));
-    form.put("response_url", self.resolve("/respond/" + workspace.response(user.id())).toString());
-    form.put("trigger_id", workspace.trigger(user.id()));
-    form.put("is_enterprise_install", "false");
-    return calls.post(starter.resolve("/slack/commands"), form, signing);
+  public Gestures signing(Signing signing) {
+    return new Gestures(
+        slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), signing));
   }
 
-  StarterCalls.Answered click(
-      URI starter,
-      URI self,
-      String team,
-      SlackUser user,
-      ChannelMessage message,
-      String actionId,
-      Signing signing)
-      throws InterruptedException {
-    Map<String, Object> action = new LinkedHashMap<>(button(message, actionId));
-    action.put("action_ts", message.ts());
-    Map<String, Object> container = new LinkedHashMap<>();
-    container.put("type", "message");
-    container.put("message_ts", message.ts());
-    container.put("channel_id", options.channel());
-    container.put("is_ephemeral", false);
-    message.thread().ifPresent(ts -> container.put("thread_ts", ts));
-    Map<String, Object> payload = payload("block_actions", team, user);
-    payload.put("container", container);
-    payload.put("trigger_id", workspace.trigger(user.id()));
-    payload.put("channel", Map.of("id", options.channel(), "name", options.channelName()));
-    payload.put("message", WebApi.json(message, false));
-    payload.put(
-        "response_url", self.resolve("/respond/" + workspace.response(user.id())).toString());
-    payload.put("actions", List.of(action));
-    return interactivity(starter, payload, signing);
+  /** As somebody of another workspace, who shares the channel. */
+  public Gestures ofTeam(String team) {
+    return new Gestures(
+        slack, workspace, new Sender(sender.user(), team, sender.app(), sender.signing()));
   }
 
-  StarterCalls.Answered submit(URI starter, SlackUser user, OpenView open, String text)
-      throws InterruptedException {
-    Map<String, Object> values = new LinkedHashMap<>();
-    for (Map<String, Object> block : JsonTrees.list(open.view().get("blocks"))) {
-      if ("input".equals(block.get("type"))) {
-        Map<String, Object> element = JsonTrees.map(block.get("element"));
-        values.put(
-            JsonTrees.text(block.get("block_id")),
+  public Gestures byApp(String app) {
+    return new Gestures(
+        slack, workspace, new Sender(sender.user(), sender.team(), app, sender.signing()));
+  }
+
+  /** Types what follows {@code /runbook}. */
+  public Answer command(String text) throws InterruptedException {
+    workspace.closeView(user());
+    String escaped = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    Answer answer =
+        send(
             Map.of(
-                JsonTrees.text(element.get("action_id")),
-                Map.of("type", "plain_text_input", "value", text)));
-      }
+                "team_id",
+                sender.team(),
+                "api_app_id",
+                sender.app(),
+                "channel_id",
+                slack.options().channel(),
+                "user_id",
+                user(),
+                "user_name",
+                sender.user().name(),
+                "command",
+                "/runbook",
+                "text",
+                escaped,
+                "response_url",
+                responseUrl(),
+                "trigger_id",
+                workspace.trigger(user())));
+    JsonTrees.parseMap(answer.body())
+        .filter(_ -> answer.status() == 200)
+        .ifPresent(
+            json ->
+                workspace.tell(
+                    user(), JsonTrees.text(json.get("text")), JsonTrees.list(json.get("blocks"))));
+    return answer;
+  }
+
+  /** Clicks a button of a message as it was shown, which may be out of date. */
+  public Answer click(ChannelMessage message, String action) throws InterruptedException {
+    return click(message, action, "");
+  }
+
+  Answer click(ChannelMessage message, String action, String value) throws InterruptedException {
+    workspace.closeView(user());
+    String channel = slack.channelOf(message.ts());
+    return interact(
+        "block_actions",
+        Map.of(
+            "container",
+            Map.of("type", "message", "message_ts", message.ts(), "channel_id", channel),
+            "channel",
+            Map.of("id", channel),
+            "message",
+            WebApi.json(message, false),
+            "response_url",
+            responseUrl(),
+            "actions",
+            List.of(button(message.blocks(), action, value))));
+  }
+
+  /** Clicks the first button of this name in the open window whose value contains a text. */
+  public Answer clickInWindow(String action, String value) throws InterruptedException {
+    return act(button(window().view(), action, value));
+  }
+
+  /** Uses the app's shortcut on a message, which is given as Slack's JSON. */
+  public Answer shortcut(Map<String, Object> message) throws InterruptedException {
+    workspace.closeView(user());
+    return interact(
+        "message_action",
+        Map.of(
+            "callback_id",
+            SlackApp.ABOUT,
+            "channel",
+            Map.of("id", slack.options().channel()),
+            "message",
+            message,
+            "response_url",
+            responseUrl()));
+  }
+
+  /** Puts values into a field; the app hears of it if the field asks for that. */
+  public Gestures fill(String field, String... values) throws InterruptedException {
+    JsonNode input = input(field);
+    workspace.changeView(window().id(), open -> open.filled(Map.of(field, List.of(values))));
+    if (input.path("dispatch_action").asBoolean()) {
+      act(Map.of("block_id", field, "action_id", input.at("/element/action_id").asText()));
     }
-    Map<String, Object> view = new LinkedHashMap<>(open.view());
-    view.put("id", open.id());
-    view.put("team_id", options.team());
-    view.put("state", Map.of("values", values));
-    Map<String, Object> payload = payload("view_submission", options.team(), user);
-    payload.put("trigger_id", workspace.trigger(user.id()));
-    payload.put("view", view);
-    StarterCalls.Answered answer = interactivity(starter, payload, Signing.GENUINE);
-    if (answer.status() == 200 && !answer.body().contains("response_action")) {
-      workspace.closeView(user.id());
+    return this;
+  }
+
+  /** What a menu that loads offers. As in Slack, the app is not told the other fields. */
+  public List<String> choices(String field, String typed) throws InterruptedException {
+    Answer answer =
+        interact(
+            "block_suggestion",
+            Map.of(
+                "view",
+                window().sent(false),
+                "block_id",
+                field,
+                "action_id",
+                input(field).at("/element/action_id").asText(),
+                "value",
+                typed));
+    return JsonTrees.list(JsonTrees.parseMap(answer.body()).orElse(Map.of()).get("options"))
+        .stream()
+        .map(option -> JsonTrees.text(option.get("value")))
+        .toList();
+  }
+
+  /** Sends the open window, unless a required field is empty. */
+  public Answer submit() throws InterruptedException {
+    OpenView open = window();
+    Map<String, String> errors = new TreeMap<>();
+    open.inputs().stream()
+        .filter(input -> !input.path("optional").asBoolean() && open.values(input).isEmpty())
+        .forEach(
+            input ->
+                errors.put(
+                    input.path("block_id").asText(), "Please complete this required field."));
+    Answer answer =
+        errors.isEmpty()
+            ? interact("view_submission", Map.of("view", open.sent(true)))
+            : new Answer(200, "");
+    Map<String, Object> reply = JsonTrees.parseMap(answer.body()).orElse(Map.of());
+    JsonTrees.map(reply.get("errors"))
+        .forEach(
+            (field, text) -> errors.put(input(field).path("block_id").asText(), text.toString()));
+    if (reply.containsKey("view")) {
+      Map<String, Object> view = JsonTrees.map(reply.get("view"));
+      if (!BlockRules.ofView(view).isEmpty()) {
+        throw new IllegalStateException("Slack takes no such window: " + BlockRules.ofView(view));
+      }
+      workspace.changeView(open.id(), shown -> shown.updated(view));
+    } else if (!errors.isEmpty()) {
+      workspace.changeView(open.id(), shown -> shown.withErrors(errors));
+    } else if (answer.status() == 200) {
+      workspace.closeView(user());
     }
     return answer;
   }
 
-  private StarterCalls.Answered interactivity(
-      URI starter, Map<String, Object> payload, Signing signing) throws InterruptedException {
-    SequencedMap<String, String> form = new LinkedHashMap<>();
-    form.put("payload", Json.write(payload));
-    return calls.post(starter.resolve("/slack/interactivity"), form, signing);
+  /** Waits for a window whose JSON or errors contain a text. */
+  public OpenView awaitWindow(String text) {
+    return await(
+        text,
+        () ->
+            workspace
+                .view(user())
+                .filter(open -> (open.json().toString() + open.errors()).contains(text)));
   }
 
-  private static Map<String, Object> payload(String type, String team, SlackUser user) {
-    Map<String, Object> payload = new LinkedHashMap<>();
-    payload.put("type", type);
-    payload.put("team", Map.of("id", team, "domain", "sandbox"));
-    payload.put(
-        "user",
-        Map.of("id", user.id(), "username", user.name(), "name", user.name(), "team_id", team));
-    payload.put("api_app_id", "A0TASUKI");
-    payload.put("is_enterprise_install", false);
-    return payload;
+  /** Waits until the last thing that the user alone was told contains a text. */
+  public ChannelMessage awaitTold(String text) {
+    return await(
+        text,
+        () ->
+            workspace.ephemerals(user()).reversed().stream()
+                .findFirst()
+                .filter(told -> told.text().contains(text))
+                .map(EphemeralMessage::asMessage));
   }
 
-  private static Map<String, Object> button(ChannelMessage message, String actionId) {
-    for (Map<String, Object> block : message.blocks()) {
-      Optional<Map<String, Object>> found =
-          JsonTrees.list(block.get("elements")).stream()
-              .filter(e -> actionId.equals(e.get("action_id")))
-              .findFirst();
-      if (found.isPresent()) {
-        Map<String, Object> button = new LinkedHashMap<>(found.get());
-        button.put("block_id", JsonTrees.text(block.get("block_id")));
-        return button;
-      }
+  private <T> T await(String text, Supplier<Optional<T>> look) {
+    var _ = Await.until(PATIENCE, () -> look.get().isPresent());
+    return look.get()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "%s never saw \"%s\"; was told %s, and sees %s"
+                        .formatted(
+                            user(),
+                            text,
+                            workspace.ephemerals(user()).stream()
+                                .map(EphemeralMessage::text)
+                                .toList(),
+                            workspace.view(user()))));
+  }
+
+  private OpenView window() {
+    return workspace
+        .view(user())
+        .orElseThrow(() -> new IllegalStateException("no modal is open for " + user()));
+  }
+
+  private JsonNode input(String field) {
+    return window().inputs().stream()
+        .filter(input -> input.path("block_id").asText().equals(field))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("the window has no field " + field));
+  }
+
+  private Answer act(Object action) throws InterruptedException {
+    return interact(
+        "block_actions",
+        Map.of(
+            "container",
+            Map.of("type", "view", "view_id", window().id()),
+            "view",
+            window().sent(true),
+            "actions",
+            List.of(action)));
+  }
+
+  private Answer interact(String type, Map<String, Object> own) throws InterruptedException {
+    Map<String, Object> payload = new TreeMap<>(own);
+    payload.putAll(
+        Map.of(
+            "type",
+            type,
+            "team",
+            Map.of("id", slack.options().team()),
+            "user",
+            Map.of("id", user(), "username", sender.user().name(), "team_id", sender.team()),
+            "api_app_id",
+            sender.app(),
+            "trigger_id",
+            workspace.trigger(user()),
+            "is_enterprise_install",
+            false));
+    return send(payload);
+  }
+
+  /** Slack shows a user what its own request came to. */
+  private Answer send(Map<String, Object> payload) throws InterruptedException {
+    Answer answer = slack.deliver(payload, sender.signing());
+    if (answer.status() != 200) {
+      workspace.tell(
+          user(), "This did not work (" + answer.status() + "): " + answer.body(), List.of());
     }
-    throw new IllegalArgumentException(
-        "message " + message.ts() + " has no button \"" + actionId + "\"");
+    return answer;
   }
 
-  /** As Slack escapes what people type. */
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+  private static JsonNode button(Object shown, String action, String value) {
+    return Json.mapper().valueToTree(shown).findParents("action_id").stream()
+        .filter(
+            button ->
+                button.path("action_id").asText().equals(action)
+                    && button.path("value").asText().contains(value))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException("there is no button \"" + action + "\" in " + shown));
+  }
+
+  private String responseUrl() {
+    return slack.url().resolve("/respond/" + workspace.response(user())).toString();
+  }
+
+  private String user() {
+    return sender.user().id();
   }
 }

@@ -68,8 +68,12 @@ final class Markup {
   }
 
   static String date(String seconds) {
-    return SHOWN.format(
-        Instant.ofEpochSecond(Long.parseLong(seconds)).atZone(ZoneId.systemDefault()));
+    Instant at = Instant.ofEpochSecond(Long.parseLong(seconds));
+    return "<time datetime=\""
+        + at
+        + "\">"
+        + SHOWN.format(at.atZone(ZoneId.systemDefault()))
+        + "</time>";
   }
 
   /** Somebody who is told of the message. */

@@ -30,6 +30,14 @@ final class OpenedChannels {
     return Optional.ofNullable(channels.get(channel)).map(Opened::messages);
   }
 
+  /** Id → name. */
+  synchronized Map<String, String> names() {
+    Map<String, String> names =
+        new LinkedHashMap<>(Map.of(options.channel(), options.channelName()));
+    channels.forEach((id, channel) -> names.put(id, JsonTrees.text(channel.json().get("name"))));
+    return names;
+  }
+
   synchronized Map<String, Object> call(String method, SortedMap<String, String> in)
       throws Refusal {
     return switch (method) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The page and what it calls. Its calls need a header that no other site's page can send. */
 final class PageRoutes {
@@ -33,8 +34,7 @@ final class PageRoutes {
     String path = exchange.getRequestURI().getPath();
     boolean reads = "GET".equals(exchange.getRequestMethod());
     if (reads && path.equals("/")) {
-      return HttpReply.of(
-              200, "text/html; charset=utf-8", page.shell(options.channelName(), options.users()))
+      return HttpReply.of(200, "text/html; charset=utf-8", page.shell(options.users()))
           .with("Content-Security-Policy", POLICY);
     }
     if (reads && path.equals("/page.js")) {
@@ -51,13 +51,34 @@ final class PageRoutes {
     if (options.users().stream().noneMatch(u -> u.id().equals(user))) {
       return HttpReply.text(400, "there is no such user");
     }
+    Gestures person = standIn.as(user);
+    UnaryOperator<String> given = key -> JsonTrees.text(in.get(key));
     return switch (path) {
       case "/page/state" -> state(user, in);
       case "/page/click" ->
           done(
-              standIn.clickAs(
-                  user, JsonTrees.text(in.get("message")), JsonTrees.text(in.get("action"))));
-      case "/page/submit" -> done(standIn.submit(user, JsonTrees.text(in.get("text"))));
+              given.apply("message").isEmpty()
+                  ? person.clickInWindow(given.apply("action"), given.apply("value"))
+                  : person.click(
+                      standIn.message(user, given.apply("message")),
+                      given.apply("action"),
+                      given.apply("value")));
+      case "/page/about" ->
+          done(person.shortcut(WebApi.json(standIn.message(user, given.apply("message")), false)));
+      case "/page/fill" -> {
+        person.fill(
+            given.apply("field"),
+            Json.convert(in.getOrDefault("values", List.of()), String[].class));
+        yield HttpReply.json(200, "{}");
+      }
+      case "/page/choices" ->
+          HttpReply.json(
+              200, Json.write(person.choices(given.apply("field"), given.apply("typed"))));
+      case "/page/locale" -> {
+        standIn.directory().set(user, "locale", given.apply("locale"));
+        yield HttpReply.json(200, "{}");
+      }
+      case "/page/submit" -> done(person.submit());
       case "/page/cancel" -> {
         standIn.cancel(user);
         yield HttpReply.json(200, "{}");
@@ -74,9 +95,10 @@ final class PageRoutes {
     List<EphemeralMessage> told = workspace.ephemerals(user);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("version", version);
-    answer.put("channel", page.channel(workspace.messages()));
-    answer.put("told", page.told(told));
-    answer.put("modalId", modal.map(OpenView::id).orElse(""));
+    answer.put("channel", page.channel(standIn.messages(JsonTrees.text(in.get("channel"))), told));
+    answer.put("channels", standIn.channelNames());
+    answer.put("shown", in.getOrDefault("channel", options.channel()));
+    answer.put("modalId", modal.map(open -> open.id() + ":" + open.revision()).orElse(""));
     answer.put("modal", modal.map(page::modal).orElse(""));
     return HttpReply.json(200, Json.write(answer));
   }

@@ -10,6 +10,8 @@ public enum Signing {
   TOO_OLD,
   /** Rightly, but six minutes ahead. */
   FROM_THE_FUTURE,
+  /** Rightly, and then the body is changed. */
+  BODY_CHANGED,
   /** Not at all. */
   NONE
 }

@@ -9,9 +9,9 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +25,7 @@ final class SlackServer {
   private final Workspace workspace;
   private final WebApi api;
   private final Holds holds;
-  private final Throttle throttle;
+  private final SlackStandIn standIn;
   private final Scopes scopes;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -36,14 +36,13 @@ final class SlackServer {
       Workspace workspace,
       WebApi api,
       Holds holds,
-      Throttle throttle,
       Scopes scopes)
       throws IOException {
     this.token = options.token();
     this.workspace = workspace;
     this.api = api;
     this.holds = holds;
-    this.throttle = throttle;
+    this.standIn = standIn;
     this.scopes = scopes;
     this.server =
         HttpServer.create(
@@ -96,13 +95,17 @@ final class SlackServer {
             .orElse(in.getOrDefault("token", ""));
     in.remove("token");
     holds.pass(method, SlackMoment.BEFORE_EFFECT);
-    OptionalInt wait = throttle.take(method);
+    Optional<SlackFaults.Fault> fault =
+        standIn.faults().take(method, in.getOrDefault("channel", ""));
     HttpReply reply;
-    if (wait.isPresent()) {
-      workspace.record(new SlackCall(method, in, "ratelimited"));
+    if (fault.isPresent()) {
+      workspace.record(new SlackCall(method, in, fault.get().word()));
       reply =
-          HttpReply.json(429, "{\"ok\":false,\"error\":\"ratelimited\"}")
-              .with("Retry-After", Integer.toString(wait.getAsInt()));
+          HttpReply.json(
+              fault.get().status(), Json.write(Map.of("ok", false, "error", fault.get().word())));
+      if (fault.get().status() == 429) {
+        reply = reply.with("Retry-After", Long.toString(fault.get().retryAfterSeconds()));
+      }
     } else {
       reply = answered(method, in, shown);
     }
@@ -115,14 +118,16 @@ final class SlackServer {
       if (shown.isEmpty()) {
         throw new WebApi.Refusal("not_authed");
       }
-      if (!shown.equals(token)) {
+      boolean connects = method.equals("apps.connections.open");
+      if (!shown.equals(connects ? standIn.appToken() : token)) {
         throw new WebApi.Refusal("invalid_auth");
       }
       Optional<String> lacking = scopes.lacking(method);
       if (lacking.isPresent()) {
         return unscoped(method, in, lacking.get());
       }
-      Map<String, Object> answer = api.call(method, in);
+      Map<String, Object> answer =
+          connects ? WebApi.ok("url", standIn.socket().url()) : api.call(method, in);
       workspace.record(new SlackCall(method, in, ""));
       return HttpReply.json(200, Json.write(answer)).with("X-OAuth-Scopes", scopes.text());
     } catch (WebApi.Refusal e) {
@@ -156,9 +161,12 @@ final class SlackServer {
 
   private HttpReply respond(HttpExchange exchange) throws IOException {
     String id = exchange.getRequestURI().getPath().substring("/respond/".length());
-    String text =
-        JsonTrees.parseMap(body(exchange)).map(json -> JsonTrees.text(json.get("text"))).orElse("");
-    return workspace.respond(id, text)
+    Map<String, Object> json = JsonTrees.parseMap(body(exchange)).orElse(Map.of());
+    List<Map<String, Object>> blocks = JsonTrees.list(json.get("blocks"));
+    if (!BlockRules.ofMessage(blocks).isEmpty() || BlockRules.tooLong(blocks)) {
+      return HttpReply.text(400, "invalid_blocks");
+    }
+    return workspace.respond(id, JsonTrees.text(json.get("text")), blocks)
         ? HttpReply.text(200, "ok")
         : HttpReply.text(404, "used_url or expired_url");
   }

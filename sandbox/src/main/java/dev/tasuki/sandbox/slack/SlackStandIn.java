@@ -1,22 +1,31 @@
 package dev.tasuki.sandbox.slack;
 
+import dev.tasuki.json.Json;
+import dev.tasuki.slackapp.SlackApp;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
-/** A Slack workspace with one channel, on this machine. Thread-safe. */
+/** A Slack workspace on this machine. Thread-safe. */
 public final class SlackStandIn implements AutoCloseable {
   private final Options options;
   private final Workspace workspace;
   private final Holds holds = new Holds();
-  private final Throttle throttle = new Throttle();
+  private final SlackFaults faults;
+  private final SlackDirectory directory;
+  private final OpenedChannels channels;
+  private final SocketModeServer socket = new SocketModeServer();
   private final Scopes scopes = new Scopes();
   private final AtomicReference<Optional<URI>> starter = new AtomicReference<>(Optional.empty());
   private final StarterCalls calls;
-  private final Gestures gestures;
+
   private final SlackServer server;
 
   /**
@@ -25,7 +34,7 @@ public final class SlackStandIn implements AutoCloseable {
    * @param port of the loopback interface; 0 for any free one
    * @param token that the Web API takes
    * @param team its id
-   * @param channel id of the one channel
+   * @param channel id of the first channel
    * @param signingSecret with which requests to the starter are signed
    * @param users who can be clicked as on the page
    */
@@ -54,15 +63,11 @@ public final class SlackStandIn implements AutoCloseable {
     this.options = options;
     this.workspace = new Workspace(options.clock());
     this.calls = new StarterCalls(options.signingSecret(), options.clock());
-    this.gestures = new Gestures(workspace, calls, options);
-    WebApi api =
-        new WebApi(
-            workspace,
-            options.team(),
-            options.channel(),
-            options.users(),
-            new OpenedChannels(options));
-    this.server = new SlackServer(this, options, workspace, api, holds, throttle, scopes);
+    this.faults = new SlackFaults(options.clock());
+    this.directory = new SlackDirectory(options);
+    this.channels = new OpenedChannels(options);
+    WebApi api = new WebApi(workspace, options.team(), options.channel(), directory, channels);
+    this.server = new SlackServer(this, options, workspace, api, holds, scopes);
   }
 
   /** Starts it; the page is at {@link #url}. */
@@ -92,9 +97,53 @@ public final class SlackStandIn implements AutoCloseable {
     scopes.take(scope);
   }
 
-  /** All messages, oldest first. */
+  /** What a user can do. */
+  public Gestures as(String user) {
+    return new Gestures(
+        this,
+        workspace,
+        new Gestures.Sender(user(user), options.team(), Gestures.APP, Signing.GENUINE));
+  }
+
+  public SlackFaults faults() {
+    return faults;
+  }
+
+  public SlackDirectory directory() {
+    return directory;
+  }
+
+  /** While an app is connected there, it gets everything that way. */
+  public SocketModeServer socket() {
+    return socket;
+  }
+
+  /** The app-level token for Socket Mode. */
+  public String appToken() {
+    return "xapp-" + options.token();
+  }
+
+  /** Makes a channel that the app is in; its id. */
+  public String addChannel(String name) {
+    try {
+      return JsonTrees.text(
+          JsonTrees.map(
+                  channels
+                      .call("conversations.create", new TreeMap<>(Map.of("name", name)))
+                      .get("channel"))
+              .get("id"));
+    } catch (WebApi.Refusal e) {
+      throw new IllegalArgumentException("no channel can be named " + name, e);
+    }
+  }
+
+  /** The messages of the first channel, oldest first. */
   public List<ChannelMessage> messages() {
     return workspace.messages();
+  }
+
+  public List<ChannelMessage> messages(String channel) {
+    return channels.messages(channel).orElse(workspace).messages();
   }
 
   /** What one user alone was told, oldest first. */
@@ -131,7 +180,7 @@ public final class SlackStandIn implements AutoCloseable {
 
   /** Answers the next calls of a method with 429. */
   public void throttle(String method, int times, int retryAfterSeconds) {
-    throttle.next(method, times, retryAfterSeconds);
+    faults.throttle(method, times, retryAfterSeconds);
   }
 
   /** Waits until something is newer than the version that was seen, which begins with 0. */
@@ -141,13 +190,7 @@ public final class SlackStandIn implements AutoCloseable {
 
   /** Types a command, such as {@code start node-replace node=n1}. */
   public Answer command(String user, String text) throws InterruptedException {
-    return command(user, text, Signing.GENUINE);
-  }
-
-  public Answer command(String user, String text, Signing signing) throws InterruptedException {
-    StarterCalls.Answered answer =
-        gestures.command(starter(), url(), user(user), "/runbook", text, signing);
-    return told(user, answer, true);
+    return as(user).command(text);
   }
 
   public Answer clickAs(String user, String messageTs, String actionId)
@@ -157,19 +200,19 @@ public final class SlackStandIn implements AutoCloseable {
 
   public Answer clickAs(String user, String messageTs, String actionId, Signing signing)
       throws InterruptedException {
-    return click(options.team(), user, message(messageTs), actionId, signing);
+    return as(user).signing(signing).click(message(user, messageTs), actionId);
   }
 
   /** Clicks as somebody of another workspace, who shares the channel. */
   public Answer clickFrom(String team, String user, String messageTs, String actionId)
       throws InterruptedException {
-    return click(team, user, message(messageTs), actionId, Signing.GENUINE);
+    return as(user).ofTeam(team).click(message(user, messageTs), actionId);
   }
 
   /** Clicks a button of a message as it was shown before, on a screen that is out of date. */
   public Answer clickStale(String user, ChannelMessage shown, String actionId)
       throws InterruptedException {
-    return click(options.team(), user, shown, actionId, Signing.GENUINE);
+    return as(user).click(shown, actionId);
   }
 
   /**
@@ -183,13 +226,10 @@ public final class SlackStandIn implements AutoCloseable {
     return submit(user, reason);
   }
 
-  /** Sends the modal that a user sees. */
+  /** Waits for a modal, types into its first field and sends it. */
   public Answer submit(String user, String text) throws InterruptedException {
-    OpenView open =
-        workspace
-            .view(user)
-            .orElseThrow(() -> new IllegalStateException("no modal is open for " + user));
-    return told(user, gestures.submit(starter(), user(user), open, text), false);
+    OpenView open = as(user).awaitWindow("plain_text_input");
+    return as(user).fill(open.inputs().getFirst().path("block_id").asText(), text).submit();
   }
 
   /** Closes the modal that a user sees, if any. */
@@ -197,36 +237,47 @@ public final class SlackStandIn implements AutoCloseable {
     workspace.closeView(user);
   }
 
-  private Answer click(
-      String team, String user, ChannelMessage message, String actionId, Signing signing)
-      throws InterruptedException {
-    return told(
-        user,
-        gestures.click(starter(), url(), team, user(user), message, actionId, signing),
-        false);
+  Options options() {
+    return options;
   }
 
-  /** Slack shows a user what its own request came to. */
-  private Answer told(String user, StarterCalls.Answered answer, boolean command) {
-    if (answer.status() != 200) {
-      workspace.tell(user, "This did not work (" + answer.status() + "): " + answer.body());
-    } else if (command && !answer.body().isEmpty()) {
-      String text =
-          JsonTrees.parseMap(answer.body())
-              .map(json -> JsonTrees.text(json.get("text")))
-              .orElse(answer.body());
-      workspace.tell(user, text);
-    }
-    return new Answer(answer.status(), answer.body());
+  Map<String, String> channelNames() {
+    return channels.names();
   }
 
-  private ChannelMessage message(String ts) {
-    return workspace
-        .message(ts)
+  String channelOf(String ts) {
+    return channels.names().keySet().stream()
+        .filter(id -> channels.messages(id).flatMap(there -> there.message(ts)).isPresent())
+        .findFirst()
+        .orElse(options.channel());
+  }
+
+  /** A message that the user sees, in any channel or alone. */
+  ChannelMessage message(String user, String ts) {
+    return Stream.concat(
+            messages(channelOf(ts)).stream(),
+            ephemeral(user).stream().map(EphemeralMessage::asMessage))
+        .filter(message -> message.ts().equals(ts))
+        .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("there is no message " + ts));
   }
 
-  SlackUser user(String id) {
+  Answer deliver(Map<String, Object> payload, Signing signing) throws InterruptedException {
+    boolean command = payload.containsKey("command");
+    if (socket.connected() && signing == Signing.GENUINE) {
+      return socket.send(command ? "slash_commands" : "interactive", payload);
+    }
+    SortedMap<String, String> form = new TreeMap<>();
+    if (command) {
+      payload.forEach((key, value) -> form.put(key, value.toString()));
+    } else {
+      form.put("payload", Json.write(payload));
+    }
+    return calls.post(
+        starter().resolve(command ? SlackApp.COMMANDS : SlackApp.INTERACTIVITY), form, signing);
+  }
+
+  private SlackUser user(String id) {
     return options.users().stream()
         .filter(u -> u.id().equals(id))
         .findFirst()
@@ -243,6 +294,7 @@ public final class SlackStandIn implements AutoCloseable {
   public void close() {
     holds.releaseAll();
     server.stop();
+    socket.stop();
     calls.close();
   }
 }

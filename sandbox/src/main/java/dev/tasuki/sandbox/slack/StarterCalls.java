@@ -32,28 +32,23 @@ final class StarterCalls {
     this.clock = clock;
   }
 
-  /**
-   * What a request was answered.
-   *
-   * @param status 0 when there was no answer within Slack's three seconds
-   */
-  record Answered(int status, String body) {}
-
-  Answered post(URI url, SequencedMap<String, String> form, Signing signing)
+  SlackStandIn.Answer post(URI url, SequencedMap<String, String> form, Signing signing)
       throws InterruptedException {
     String body = form.entrySet().stream().map(StarterCalls::pair).collect(Collectors.joining("&"));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
             .timeout(TIMEOUT)
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(body));
+            .POST(
+                HttpRequest.BodyPublishers.ofString(
+                    signing == Signing.BODY_CHANGED ? body + "&more=1" : body));
     sign(request, body, signing);
     try {
       HttpResponse<String> answer =
           http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      return new Answered(answer.statusCode(), answer.body());
+      return new SlackStandIn.Answer(answer.statusCode(), answer.body());
     } catch (IOException e) {
-      return new Answered(0, "no answer: " + e.getMessage());
+      return new SlackStandIn.Answer(0, "no answer: " + e.getMessage());
     }
   }
 
@@ -67,7 +62,7 @@ final class StarterCalls {
         switch (signing) {
           case TOO_OLD -> now - BEYOND_WINDOW.toSeconds();
           case FROM_THE_FUTURE -> now + BEYOND_WINDOW.toSeconds();
-          case GENUINE, WRONG_SECRET, NONE -> now;
+          case GENUINE, BODY_CHANGED, WRONG_SECRET, NONE -> now;
         };
     if (signing != Signing.NONE) {
       String key = signing == Signing.WRONG_SECRET ? secret + "x" : secret;

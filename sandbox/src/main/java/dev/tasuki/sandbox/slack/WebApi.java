@@ -16,14 +16,14 @@ final class WebApi {
   private final Workspace workspace;
   private final String team;
   private final String channel;
-  private final List<SlackUser> users;
+  private final SlackDirectory users;
   private final OpenedChannels opened;
 
   WebApi(
       Workspace workspace,
       String team,
       String channel,
-      List<SlackUser> users,
+      SlackDirectory users,
       OpenedChannels opened) {
     this.opened = opened;
     this.workspace = workspace;
@@ -59,6 +59,7 @@ final class WebApi {
     String named = in.getOrDefault("channel", "");
     return opened
         .messages(named)
+        .filter(_ -> !method.equals("chat.postEphemeral"))
         .map(there -> new WebApi(there, team, named, users, opened))
         .orElse(this)
         .answer(method, in);
@@ -73,7 +74,15 @@ final class WebApi {
       case "conversations.history" -> history(in);
       case "conversations.replies" -> replies(in);
       case "views.open" -> open(in);
-      case "users.info" -> user(in);
+      case "views.update" -> updateView(in);
+      case "users.info" ->
+          ok(
+              "user",
+              users
+                  .user(in.getOrDefault("user", ""), flag(in, "include_locale"))
+                  .orElseThrow(() -> new Refusal("user_not_found")));
+      case "usergroups.list" -> ok("usergroups", users.groups(flag(in, "include_users")));
+      case "bots.info" -> ok("bot", Map.of("id", "B0TASUKI", "app_id", Gestures.APP));
       default -> opened.call(method, in);
     };
   }
@@ -101,12 +110,14 @@ final class WebApi {
   }
 
   private Map<String, Object> ephemeral(SortedMap<String, String> in) throws Refusal {
-    checkChannel(in);
+    if (!opened.names().containsKey(in.get("channel"))) {
+      throw new Refusal("channel_not_found");
+    }
     String user = in.getOrDefault("user", "");
-    if (users.stream().noneMatch(u -> u.id().equals(user))) {
+    if (users.user(user, false).isEmpty()) {
       throw new Refusal("user_not_in_channel");
     }
-    EphemeralMessage told = workspace.tell(user, text(in));
+    EphemeralMessage told = workspace.tell(user, text(in), blocks(in));
     return ok("message_ts", told.ts());
   }
 
@@ -169,6 +180,25 @@ final class WebApi {
     if (wrong.isPresent()) {
       throw new Refusal(wrong.get());
     }
+    return ok("view", workspace.open(trigger, view(in)).sent(false));
+  }
+
+  private Map<String, Object> updateView(SortedMap<String, String> in) throws Refusal {
+    Map<String, Object> view = view(in);
+    int seen = number(in, "hash", -1);
+    OpenView after =
+        workspace
+            .changeView(
+                in.getOrDefault("view_id", ""),
+                open -> seen < 0 || seen == open.revision() ? open.updated(view) : open)
+            .orElseThrow(() -> new Refusal("not_found"));
+    if (!after.view().equals(view)) {
+      throw new Refusal("hash_conflict");
+    }
+    return ok("view", after.sent(false));
+  }
+
+  private static Map<String, Object> view(SortedMap<String, String> in) throws Refusal {
     Map<String, Object> view =
         JsonTrees.parseMap(in.getOrDefault("view", ""))
             .orElseThrow(() -> new Refusal("invalid_arguments"));
@@ -176,20 +206,7 @@ final class WebApi {
     if (!complaints.isEmpty()) {
       throw new Refusal("invalid_arguments", complaints);
     }
-    OpenView open = workspace.open(trigger, view);
-    Map<String, Object> shown = new LinkedHashMap<>(view);
-    shown.put("id", open.id());
-    return ok("view", shown);
-  }
-
-  private Map<String, Object> user(SortedMap<String, String> in) throws Refusal {
-    SlackUser found =
-        users.stream()
-            .filter(user -> user.id().equals(in.get("user")))
-            .findFirst()
-            .orElseThrow(() -> new Refusal("user_not_found"));
-    return ok(
-        "user", Map.of("id", found.id(), "team_id", team, "name", found.name(), "deleted", false));
+    return view;
   }
 
   private void checkChannel(SortedMap<String, String> in) throws Refusal {

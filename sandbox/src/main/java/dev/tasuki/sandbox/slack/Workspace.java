@@ -11,11 +11,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /** What the workspace holds. Every method is atomic. */
 final class Workspace {
   /** How long a trigger id is good for. */
   static final Duration TRIGGER = Duration.ofSeconds(3);
+
+  /** So that no two channels have a message of the same timestamp. */
+  private static final AtomicLong STAMPS = new AtomicLong();
 
   private static final int RESPONSES = 5;
   private static final Duration RESPONSE = Duration.ofMinutes(30);
@@ -68,8 +73,8 @@ final class Workspace {
     return List.copyOf(messages.values());
   }
 
-  synchronized EphemeralMessage tell(String user, String text) {
-    EphemeralMessage message = new EphemeralMessage(ts(), user, text);
+  synchronized EphemeralMessage tell(String user, String text, List<Map<String, Object>> blocks) {
+    EphemeralMessage message = new EphemeralMessage(ts(), user, text, blocks);
     ephemerals.add(message);
     changed();
     return message;
@@ -114,7 +119,7 @@ final class Workspace {
     if (by == null) {
       throw new IllegalStateException("no such trigger: " + trigger);
     }
-    OpenView open = new OpenView("V" + ++number, by.user(), view);
+    OpenView open = new OpenView("V" + ++number, by.user(), view, 0, Map.of(), Map.of());
     views.put(by.user(), open);
     changed();
     return open;
@@ -122,6 +127,15 @@ final class Workspace {
 
   synchronized Optional<OpenView> view(String user) {
     return Optional.ofNullable(views.get(user));
+  }
+
+  /** The window after the change; empty if it is closed. */
+  synchronized Optional<OpenView> changeView(String id, UnaryOperator<OpenView> change) {
+    Optional<OpenView> after =
+        views.values().stream().filter(open -> open.id().equals(id)).findFirst().map(change);
+    after.ifPresent(open -> views.put(open.user(), open));
+    changed();
+    return after;
   }
 
   synchronized void closeView(String user) {
@@ -137,13 +151,13 @@ final class Workspace {
   }
 
   /** Tells by a response URL; false if that is unknown, used up or too old. */
-  synchronized boolean respond(String id, String text) {
+  synchronized boolean respond(String id, String text, List<Map<String, Object>> blocks) {
     Response response = responses.get(id);
     if (response == null || response.left() == 0 || clock.instant().isAfter(response.until())) {
       return false;
     }
     responses.put(id, new Response(response.user(), response.until(), response.left() - 1));
-    tell(response.user(), text);
+    tell(response.user(), text, blocks);
     return true;
   }
 
@@ -162,6 +176,10 @@ final class Workspace {
   }
 
   private String ts() {
-    return String.format(Locale.ROOT, "%d.%06d", clock.instant().getEpochSecond(), ++number);
+    return String.format(
+        Locale.ROOT,
+        "%d.%06d",
+        clock.instant().getEpochSecond(),
+        STAMPS.incrementAndGet() % 1_000_000);
   }
 }

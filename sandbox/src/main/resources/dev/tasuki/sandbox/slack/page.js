@@ -4,6 +4,9 @@ const trouble = document.getElementById("trouble");
 let seen = -1;
 let modalId = "";
 let turn = 0;
+let channel;
+// What a person does reaches the server in order: a field before the form that has it.
+let queue = Promise.resolve();
 
 async function call(path, body) {
   const answer = await fetch(path, {
@@ -15,7 +18,11 @@ async function call(path, body) {
   return answer.json();
 }
 
-async function act(path, body) {
+function act(path, body) {
+  queue = queue.then(() => send(path, body));
+}
+
+async function send(path, body) {
   try {
     trouble.textContent = "";
     const answer = await call(path, body);
@@ -25,19 +32,55 @@ async function act(path, body) {
   }
 }
 
-// Every string of the answer that is put into the page was escaped by the server.
+// Every string of the answer that is put into the page as HTML was escaped by the server.
+function draw(state) {
+  const main = document.getElementById("channel");
+  const atEnd = main.scrollHeight - main.scrollTop - main.clientHeight < 40;
+  main.innerHTML = state.channel;
+  document.getElementById("channels").replaceChildren(...Object.entries(state.channels).map(([id, name]) => {
+    const button = document.createElement("button");
+    button.textContent = "# " + name;
+    button.className = id === state.shown ? "shown" : "";
+    button.onclick = () => { channel = id; restart(); };
+    return button;
+  }));
+  if (state.modalId !== modalId) {
+    modalId = state.modalId;
+    document.getElementById("modal").innerHTML = state.modal;
+  }
+  for (const time of document.querySelectorAll("time")) {
+    time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang,
+      { month: "short", day: "numeric", hour: "numeric", minute: "2-digit" });
+  }
+  for (const mark of document.querySelectorAll("mark")) {
+    const known = [...user.options].find((option) => "@" + option.value === mark.textContent);
+    if (known) mark.textContent = "@" + known.text;
+  }
+  if (atEnd) main.scrollTop = main.scrollHeight;
+}
+
+function valuesOf(field, input) {
+  if (["radio", "checkbox"].includes(input.type)) return [...field.querySelectorAll(":checked")].map((box) => box.value);
+  if (input.value === "") return [];
+  if (field.dataset.type === "datetimepicker") return [String(Date.parse(input.value) / 1000)];
+  return field.dataset.type === "multi_external_select" ? input.value.split(",") : [input.value];
+}
+
+async function suggest({ target }) {
+  if (!target.list) return;
+  const before = target.value.slice(0, target.value.lastIndexOf(",") + 1);
+  const names = await call("/page/choices",
+    { field: target.closest("fieldset").dataset.field, typed: target.value.slice(before.length) });
+  target.list?.replaceChildren(...names.map((name) => new Option(before + name)));
+}
+
 async function follow(mine) {
   while (mine === turn) {
     try {
-      const state = await call("/page/state", { seen });
+      const state = await call("/page/state", { seen, channel });
       if (mine !== turn) return;
       seen = state.version;
-      document.getElementById("channel").innerHTML = state.channel;
-      document.getElementById("told").innerHTML = state.told;
-      if (state.modalId !== modalId) {
-        modalId = state.modalId;
-        document.getElementById("modal").innerHTML = state.modal;
-      }
+      draw(state);
     } catch (e) {
       trouble.textContent = "The stand-in does not answer; trying again.";
       await new Promise((later) => setTimeout(later, 1000));
@@ -55,9 +98,10 @@ document.addEventListener("click", (event) => {
   const button = event.target.closest("button");
   if (button === null) return;
   if (button.id === "cancel") act("/page/cancel", {});
+  if (button.dataset.about) act("/page/about", { message: button.dataset.about });
   if (button.dataset.action === undefined) return;
   if (button.dataset.confirm !== undefined && !confirm(button.dataset.confirm)) return;
-  act("/page/click", { message: button.dataset.message, action: button.dataset.action });
+  act("/page/click", { ...button.dataset });
 });
 
 document.addEventListener("submit", (event) => {
@@ -67,9 +111,19 @@ document.addEventListener("submit", (event) => {
     act("/page/command", { text: input.value });
     input.value = "";
   } else {
-    act("/page/submit", { text: new FormData(event.target).get("text") });
+    act("/page/submit", {});
   }
 });
 
-user.addEventListener("change", restart);
+document.addEventListener("change", ({ target }) => {
+  const field = target.closest("fieldset");
+  if (field) return act("/page/fill", { field: field.dataset.field, values: valuesOf(field, target) });
+  if (target.id === "locale" && target.value) {
+    document.documentElement.lang = target.value;
+    act("/page/locale", { locale: target.value });
+  }
+  if (target.closest("nav")) restart();
+});
+document.addEventListener("focusin", suggest);
+document.addEventListener("input", suggest);
 restart();

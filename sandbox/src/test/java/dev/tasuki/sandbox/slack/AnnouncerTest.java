@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Messages;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runmessage.RunMessage;
 import dev.tasuki.slack.SlackFailures;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +31,7 @@ class AnnouncerTest {
       var again = fixture.announce(Views.running(now, "node n2 is ill"), known);
       assertThat(fixture.slack.messages()).hasSize(1);
       assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
-          .contains("node n2 is ill", "What is wrong", "Your next command", Views.RUN);
+          .contains("node n2 is ill", "What is wrong", RunButtons.DETAILS, Views.RUN);
       assertThat(fixture.announce(Views.running(now, "node n2 is ill"), again)).isEqualTo(again);
       assertThat(fixture.slack.count("chat.update")).isEqualTo(1);
     }
@@ -41,17 +44,15 @@ class AnnouncerTest {
     steps.put("assert-1", StepState.DONE);
     steps.put("each.0/assert-2", StepState.RUNNING);
     steps.put("enough", StepState.DONE);
-    try (SlackFixture fixture = new SlackFixture()) {
-      var known = fixture.announce(Views.withSteps(view, steps), new TreeMap<>());
-      assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
-          .contains("enough")
-          .doesNotContain("assert-1", "assert-2");
-      steps.put("each.0/assert-2", StepState.HELD);
-      fixture.announce(Views.withSteps(view, steps), known);
-      assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
-          .contains("enough", "each.0/assert-2")
-          .doesNotContain("assert-1");
-    }
+    RunMessage message =
+        new RunMessage(Messages.of(RunMessage.class, Locale.ENGLISH), Locale.ENGLISH, run -> run);
+    assertThat(Json.write(message.details(Views.withSteps(view, steps))))
+        .contains("enough")
+        .doesNotContain("assert-1", "assert-2");
+    steps.put("each.0/assert-2", StepState.HELD);
+    assertThat(Json.write(message.details(Views.withSteps(view, steps))))
+        .contains("enough", "each.0/assert-2")
+        .doesNotContain("assert-1");
   }
 
   @Test
@@ -149,8 +150,8 @@ class AnnouncerTest {
   @Test
   void speaksJapanese() throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
-      new dev.tasuki.slack.Announcer(
-              fixture.api, SlackFixture.CHANNEL, Locale.JAPANESE, fixture.around())
+      fixture
+          .announcer(Locale.JAPANESE)
           .run(
               new dev.tasuki.attempt.Announcement(
                   Views.asking(now, "n1 を交換しますか", 1), Views.REFERENCE, new TreeMap<>()));

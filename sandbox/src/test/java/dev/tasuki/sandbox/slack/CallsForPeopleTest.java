@@ -42,7 +42,7 @@ class CallsForPeopleTest {
           .singleElement()
           .asString()
           .contains(ALICE, "web-1 and web-2 could not be evicted")
-          .contains("tasuki retry 7f3ak29q5d replace/drain", "tasuki skip")
+          .contains("tasuki.way.retry", "tasuki.way.skip", "replace/drain")
           .contains("https://temporal.example.com/runs/node-replace%3Aprod-a%3A7f3ak29q5d")
           .doesNotContain(BOB, "may have happened");
     }
@@ -90,7 +90,7 @@ class CallsForPeopleTest {
       known = after(fixture, Views.held(now, false), Duration.ofMinutes(15), known);
       var settled = fixture.announce(Views.running(now, "ill"), known);
       assertThat(fixture.replies("Nobody is needed here any more")).hasSize(2);
-      assertThat(fixture.replies("tasuki retry")).isEmpty();
+      assertThat(fixture.replies("tasuki.way")).isEmpty();
       long updates = fixture.slack.count("chat.update");
       fixture.announce(Views.running(now, "ill"), settled);
       assertThat(fixture.slack.count("chat.update")).isEqualTo(updates);
@@ -111,7 +111,7 @@ class CallsForPeopleTest {
       assertThat(fixture.replies("needs an answer"))
           .singleElement()
           .asString()
-          .contains(BOB, "What broke the node?", "tasuki answer")
+          .contains(BOB, "What broke the node?", "tasuki.answer")
           .doesNotContain(ALICE);
     }
   }

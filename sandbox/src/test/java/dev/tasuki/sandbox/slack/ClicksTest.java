@@ -7,8 +7,6 @@ import dev.tasuki.record.Verdict;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,50 +105,10 @@ class ClicksTest {
   @Test
   void aDenialWithoutReasonStaysOpen() throws Exception {
     var ts = fixture.question().ts();
-    var answer = fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "  ");
-    assertThat(answer.body()).contains("errors", "a denial needs a reason");
+    fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "  ");
+    fixture.slack.as(SlackFixture.ALICE).awaitWindow("a denial needs a reason");
     assertThat(fixture.slack.modal(SlackFixture.ALICE)).isPresent();
     assertThat(fixture.service.counted).isEmpty();
-  }
-
-  @Test
-  void anEmptyCommandIsHelpAtOnce() throws Exception {
-    assertThat(fixture.slack.command(SlackFixture.ALICE, "").body()).contains("/runbook start");
-  }
-
-  @Test
-  void aCommandStartsADryRunAndTellsItsIdToWhoTypedIt() throws Exception {
-    fixture.slack.command(SlackFixture.ALICE, "start node-replace node=n1");
-    assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("Started", Views.RUN);
-    assertThat(fixture.service.starts)
-        .singleElement()
-        .satisfies(start -> assertThat(start.parameters()).containsEntry("node", "n1"));
-    assertThat(fixture.slack.ephemeral(SlackFixture.BOB)).isEmpty();
-  }
-
-  @Test
-  void whatChangesSomethingIsStartedOnceItsPlanIsConfirmedByTheNameOfTheTarget() throws Exception {
-    fixture.slack.command(SlackFixture.ALICE, "start node-replace node=n1 mode=execute");
-    String plan = fixture.told(SlackFixture.ALICE, 1);
-    assertThat(plan)
-        .contains("Nothing was started yet", "production", "prod-a", "Evict the pods")
-        .contains("does not ask first");
-    assertThat(fixture.service.starts).isEmpty();
-
-    Matcher again = Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`").matcher(plan);
-    assertThat(again.find()).isTrue();
-    String command = again.group(1);
-    fixture.slack.command(SlackFixture.ALICE, command + "yes");
-    assertThat(fixture.told(SlackFixture.ALICE, 2)).contains("not the right one");
-    fixture.slack.command(SlackFixture.ALICE, command.replace("n1", "n2") + "prod-a");
-    assertThat(fixture.told(SlackFixture.ALICE, 3)).contains("another plan");
-    assertThat(fixture.service.starts).isEmpty();
-
-    fixture.slack.command(SlackFixture.ALICE, command + "prod-a");
-    assertThat(fixture.told(SlackFixture.ALICE, 4)).contains("Started", Views.RUN);
-    assertThat(fixture.service.starts)
-        .singleElement()
-        .satisfies(start -> assertThat(start.definition()).contains(Views.DIGEST));
   }
 
   @Test
@@ -164,11 +122,5 @@ class ClicksTest {
     fixture.slack.command(SlackFixture.ALICE, "status " + RecordingRunService.QUEUED);
     assertThat(fixture.told(SlackFixture.ALICE, 1))
         .contains("the lock prod-a/nodes: number 2 in the queue, `other-run` has it");
-  }
-
-  @Test
-  void aMistypedCommandIsExplained() throws Exception {
-    assertThat(fixture.slack.command(SlackFixture.ALICE, "reboot").body())
-        .contains("reboot", "/runbook help");
   }
 }

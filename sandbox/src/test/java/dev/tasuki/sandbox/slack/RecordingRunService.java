@@ -1,37 +1,59 @@
 package dev.tasuki.sandbox.slack;
 
+import dev.tasuki.api.AnswerRequest;
+import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.Links;
+import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.api.StartAnswer;
 import dev.tasuki.api.StartRequest;
+import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.library.Library;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunView;
-import dev.tasuki.starter.slack.RunService;
+import dev.tasuki.starter.slack.dialog.RunService;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Records what Slack asked for; refuses everybody but alice, as a run would. */
+/** Records what Slack asked for; refuses who is not on call, as a run would. */
 final class RecordingRunService implements RunService {
   /** A run that waits for a lock of another one. */
   static final String QUEUED = "queued";
 
+  private static final Supplier<Library> LIBRARY =
+      com.google.common.base.Suppliers.memoize(
+          () ->
+              Library.load(
+                  List.of(Path.of("src/test/resources/dev/tasuki/sandbox/slack")),
+                  StandardCatalogue.get()));
   private static final RunView.Lock LOCK =
       new RunView.Lock("prod-a/nodes", false, "", Instant.EPOCH, Optional.of("other-run"), 2);
 
   final List<StartRequest> starts = new ArrayList<>();
+  final List<String> requestIds = new CopyOnWriteArrayList<>();
+  final List<Record> orders = new CopyOnWriteArrayList<>();
+  volatile RunView view = Views.running(Instant.EPOCH, "node n1 is ill");
+  volatile Runnable beforePage = () -> {};
   final List<DecisionRequest> counted = new ArrayList<>();
 
   @Override
-  public synchronized StartAnswer start(Person person, StartRequest request) {
+  public synchronized StartAnswer start(Person person, StartRequest request, String id) {
+    requestIds.add(id);
     starts.add(request);
     return new StartAnswer(Views.RUN, false, new Links("t", "a"), List.of());
   }
@@ -59,7 +81,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public synchronized Answer decide(Person person, String run, DecisionRequest request) {
-    if (!person.name().equals("alice")) {
+    if (!person.groups().contains("@sre-oncall")) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER, "\"" + person.name() + "\" is in none of @sre-oncall");
     }
@@ -72,7 +94,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public RunPage page(Person person, String run) {
-    RunView view = Views.running(Instant.EPOCH, "node n1 is ill");
+    beforePage.run();
     return new RunPage(
         run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
   }
@@ -80,5 +102,48 @@ final class RecordingRunService implements RunService {
   @Override
   public List<RunSummary> open(Person person) {
     return List.of();
+  }
+
+  @Override
+  public Answer command(Person person, String run, CommandRequest request) {
+    return noted(request);
+  }
+
+  @Override
+  public Answer answer(Person person, String run, AnswerRequest request) {
+    return noted(request);
+  }
+
+  @Override
+  public Answer turn(Person person, SwitchRequest request) {
+    return noted(request);
+  }
+
+  @Override
+  public List<LockSummary> locks(Person person) {
+    return List.of();
+  }
+
+  @Override
+  public List<CheckedRunbook> runbooks() {
+    return Stream.of("node-replace", "every-type")
+        .map(
+            id ->
+                LIBRARY
+                    .get()
+                    .find(id)
+                    .orElseThrow(() -> new AssertionError(LIBRARY.get().problems())))
+        .toList();
+  }
+
+  @Override
+  public List<String> choices(
+      Person person, String runbook, Target cluster, String kind, String typed) {
+    return List.of(kind + "-of-" + cluster.name());
+  }
+
+  private Answer noted(Record order) {
+    orders.add(order);
+    return new Answer(true, "Noted " + orders.size());
   }
 }

@@ -6,8 +6,12 @@ import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.SlackRouting;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
-import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.json.Json;
@@ -19,13 +23,13 @@ import dev.tasuki.runmessage.Surroundings;
 import dev.tasuki.slack.Announcer;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.starter.slack.SlackDoor;
-import dev.tasuki.starter.slack.SlackSignature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,12 +49,17 @@ final class SlackFixture implements AutoCloseable {
   static final String ALICE = "U0ALICE";
   static final String BOB = "U0BOB";
   static final String STRANGER = "U0STRANGER";
+  private static final Map<String, Person> PEOPLE =
+      Map.of(ALICE, new Person("alice", List.of("@sre-oncall")), BOB, new Person("bob", List.of()));
   private static final String SECRET = "signing-secret-of-tests";
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
+  final MovedClock clock = new MovedClock();
+  final TasukiConfiguration configuration;
   final SlackStandIn slack;
   final List<PageRequest> paged = new CopyOnWriteArrayList<>();
   final RecordingRunService service = new RecordingRunService();
+  final List<String> audited = new CopyOnWriteArrayList<>();
   final SlackApi api;
   final Announcer announcer;
   private final SlackDoor door;
@@ -62,7 +71,12 @@ final class SlackFixture implements AutoCloseable {
   }
 
   SlackFixture(Duration timeout) throws IOException {
-    Clock clock = Clock.systemUTC();
+    this(timeout, "signing-secrets: [env:SIGNING]");
+  }
+
+  /** With these keys of the section {@code slack}. */
+  SlackFixture(Duration timeout, String keys) throws IOException {
+
     slack =
         SlackStandIn.start(
             new SlackStandIn.Options(
@@ -78,19 +92,16 @@ final class SlackFixture implements AutoCloseable {
                     new SlackUser(STRANGER, "stranger")),
                 clock));
     api = new SlackApi(slack.api(), () -> TOKEN, timeout);
-    announcer = new Announcer(api, CHANNEL, Locale.ENGLISH, around());
-    Map<String, Person> people =
-        Map.of(
-            ALICE, new Person("alice", List.of("@sre-oncall")), BOB, new Person("bob", List.of()));
+    configuration = configuration(keys);
+    announcer = announcer(Locale.ENGLISH);
     door =
         new SlackDoor(
             new SlackDoor.Settings(
-                slack.api(),
-                "T0SANDBOX",
-                () -> TOKEN,
-                user -> Optional.ofNullable(people.get(user)),
-                Locale.ENGLISH),
-            new SlackSignature(() -> List.of(SECRET), clock),
+                configuration,
+                Secrets.of(Map.of("BOT", TOKEN, "SIGNING", SECRET, "APP", slack.appToken())),
+                user -> Optional.ofNullable(PEOPLE.get(user)),
+                (user, _) -> audited.add(user),
+                clock),
             service);
     starter = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     starter.setExecutor(threads);
@@ -111,20 +122,56 @@ final class SlackFixture implements AutoCloseable {
     slack.connect(URI.create("http://127.0.0.1:" + starter.getAddress().getPort()));
   }
 
+  private TasukiConfiguration configuration(String keys) throws IOException {
+    Path file = Files.createTempFile("tasuki", ".yml");
+    Files.writeString(
+        file,
+        """
+        clusters:
+          prod-a: { kubeconfig: unused, owner: "@sre-oncall" }
+          prod-b: { kubeconfig: unused }
+        people:
+          members: { alice: { slack-user: U0ALICE }, bob: { slack-user: U0BOB } }
+          groups: { "@sre-oncall": { members: [alice], slack-group: S0ONCALL } }
+        slack: { api: "%s", channel: C0SANDBOX, team: T0SANDBOX, bot-token: "env:BOT", %s }
+        """
+            .formatted(slack.api(), keys));
+    Loaded loaded = ConfigurationReader.read(file, new TreeMap<>());
+    Files.delete(file);
+    return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
+  }
+
+  Announcer announcer(Locale language) {
+    SlackRouting routing = configuration.slack().orElseThrow().routing();
+    return new Announcer(
+        api,
+        new Announcer.Settings(
+            view -> routing.of(view.runbook(), view.target(), CHANNEL),
+            channel -> routing.language(channel).orElse(language),
+            _ -> true,
+            clock),
+        around());
+  }
+
   /** Alice is on call, bob stands behind; a pager that notes whom it woke. */
   Surroundings around() {
     People people =
         new People(
-            new TreeMap<>(
-                Map.of(
-                    "alice", new Member("alice", Optional.of(ALICE), List.of()),
-                    "bob", new Member("bob", Optional.of(BOB), List.of()))),
+            configuration.people().members(),
             new TreeMap<>(
                 Map.of(
                     "@sre-oncall",
-                        new Group("@sre-oncall", List.of("alice"), "@leads", Optional.empty()),
-                    "@sre", new Group("@sre", List.of("alice"), "@leads", Optional.empty()),
-                    "@leads", new Group("@leads", List.of("bob")))));
+                    new Group(
+                        "@sre-oncall",
+                        List.of("alice"),
+                        "@leads",
+                        Optional.empty(),
+                        Optional.empty()),
+                    "@sre",
+                    new Group(
+                        "@sre", List.of("alice"), "@leads", Optional.empty(), Optional.empty()),
+                    "@leads",
+                    new Group("@leads", List.of("bob")))));
     return new Surroundings(
         new Mentions(
             people, new Policy(List.of(), List.of(), Optional.empty()), InstantSource.system()),
@@ -146,10 +193,8 @@ final class SlackFixture implements AutoCloseable {
 
   private SlackDoor.Answer enter(com.sun.net.httpserver.HttpExchange exchange) throws IOException {
     try {
-      return door.enter(
-          exchange.getRequestURI().getPath(),
-          exchange.getRequestBody().readAllBytes(),
-          exchange.getRequestHeaders());
+      return door.enter(exchange.getRequestBody().readAllBytes(), exchange.getRequestHeaders());
+
     } catch (RunbookException e) {
       return new SlackDoor.Answer(401, Optional.empty(), String.valueOf(e.getMessage()));
     }

@@ -99,7 +99,7 @@ final class Views {
         List.of());
   }
 
-  /** One that stands still at a step, for which nobody has a button. */
+  /** One that stands still at a step. */
   static RunView held(Instant started, boolean unknown) {
     RunView.Held held =
         new RunView.Held(
@@ -239,5 +239,10 @@ final class Views {
         new TreeMap<>(),
         Optional.empty(),
         List.of());
+  }
+
+  /** The same run with a text of its JSON replaced. */
+  static RunView replacing(RunView view, String text, String other) {
+    return Json.read(Json.write(view).replace(text, other), RunView.class);
   }
 }

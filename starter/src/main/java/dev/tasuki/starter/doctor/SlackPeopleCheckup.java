@@ -16,17 +16,20 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.message.Messages;
+import dev.tasuki.slackapp.SlackApp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** Whether clicks in Slack get in, and are those of the people whom tasuki.yml means. */
 final class SlackPeopleCheckup implements Checkup {
   private static final int CALL_MILLIS = 10_000;
   private static final String TOKEN = "slack.bot-token";
+  private static final String APP_TOKEN = "slack.app-token";
   private static final String TEAM = "slack.team";
   private static final String SECRETS = "slack.signing-secrets";
   private static final String MEMBERS = "people.members";
@@ -62,11 +65,13 @@ final class SlackPeopleCheckup implements Checkup {
     for (SecretReference secret : settings.signingSecrets()) {
       String _ = secrets.find(secret);
     }
-    found.add(
-        settings.signingSecrets().isEmpty()
-            ? Diagnosis.broken(
-                SECRETS, messages.text("secrets.none"), messages.text("secrets.none.mend"))
-            : Diagnosis.good(SECRETS, messages.text("secrets.good")));
+    if (settings.appToken().isEmpty()) {
+      found.add(
+          settings.signingSecrets().isEmpty()
+              ? Diagnosis.broken(
+                  SECRETS, messages.text("secrets.none"), messages.text("secrets.none.mend"))
+              : Diagnosis.good(SECRETS, messages.text("secrets.good")));
+    }
     SlackConfig config = new SlackConfig();
     config.setMethodsEndpointUrlPrefix(settings.api());
     config.setHttpClientCallTimeoutMillis(CALL_MILLIS);
@@ -85,7 +90,13 @@ final class SlackPeopleCheckup implements Checkup {
                 messages.text("team.other.mend")));
       } else {
         found.add(Diagnosis.good(TEAM, messages.text("team.good", settings.team())));
-        commands(workspace).ifPresent(found::add);
+        found.add(scopes(workspace));
+        if (settings.appToken().isPresent()) {
+          found.add(socket(methods, secrets.find(settings.appToken().get())));
+        }
+        if (SlackApp.usesGroups(people)) {
+          found.addAll(groups(methods));
+        }
         found.addAll(people(methods));
       }
     } catch (SlackApiException e) {
@@ -97,17 +108,63 @@ final class SlackPeopleCheckup implements Checkup {
   }
 
   /** Slack says in a header what the token may; without that nothing is known. */
-  private Optional<Diagnosis> commands(AuthTestResponse workspace) {
+  private Diagnosis scopes(AuthTestResponse workspace) {
     List<String> scopes =
         workspace.getHttpResponseHeaders().getOrDefault(SCOPES, List.of()).stream()
             .flatMap(line -> Arrays.stream(line.split(",")))
             .map(String::strip)
             .toList();
-    return scopes.isEmpty() || scopes.contains("commands")
-        ? Optional.empty()
-        : Optional.of(
-            Diagnosis.degraded(
-                "slack", messages.text("commands.none"), messages.text("commands.none.mend")));
+    if (scopes.isEmpty()) {
+      return Diagnosis.leftOut(TOKEN, messages.text("scopes.unknown"));
+    }
+    SortedSet<String> wanted = SlackApp.scopes(SlackApp.usesGroups(people));
+    List<String> lacking = wanted.stream().filter(scope -> !scopes.contains(scope)).toList();
+    List<String> spare = scopes.stream().filter(scope -> !wanted.contains(scope)).toList();
+    return lacking.isEmpty()
+        ? Diagnosis.good(
+            TOKEN,
+            messages.text(
+                spare.isEmpty() ? "scopes.good" : "scopes.spare", String.join(", ", spare)))
+        : Diagnosis.degraded(
+            TOKEN,
+            messages.text("scopes.lacking", String.join(", ", lacking)),
+            messages.text("scopes.mend"));
+  }
+
+  /** The address is not connected to: a connection would get the clicks of people. */
+  private Diagnosis socket(MethodsClient methods, String token)
+      throws IOException, SlackApiException {
+    SlackApiTextResponse answer = methods.appsConnectionsOpen(request -> request.token(token));
+    return answer.isOk()
+        ? Diagnosis.good(APP_TOKEN, messages.text("socket.good"))
+        : Diagnosis.degraded(
+            APP_TOKEN,
+            messages.text("socket.refused", String.valueOf(answer.getError())),
+            messages.text("socket.mend"));
+  }
+
+  private List<Diagnosis> groups(MethodsClient methods) throws IOException, SlackApiException {
+    var answer = methods.usergroupsList(request -> request);
+    if (!answer.isOk()) {
+      return List.of(refused(answer));
+    }
+    return people.groups().values().stream()
+        .filter(
+            group ->
+                group
+                    .slackGroup()
+                    .filter(
+                        id ->
+                            answer.getUsergroups().stream()
+                                .noneMatch(there -> id.equals(there.getId())))
+                    .isPresent())
+        .map(
+            group ->
+                Diagnosis.degraded(
+                    "people.groups." + group.name(),
+                    messages.text("group.unknown", group.slackGroup().orElseThrow()),
+                    messages.text("group.mend")))
+        .toList();
   }
 
   private List<Diagnosis> people(MethodsClient methods) throws IOException, SlackApiException {
@@ -125,7 +182,7 @@ final class SlackPeopleCheckup implements Checkup {
       if (MISSING_SCOPE.equals(answer.getError())) {
         return List.of(Diagnosis.leftOut(MEMBERS, messages.text("people.unasked")));
       }
-      if (!answer.isOk() || answer.getUser().isDeleted()) {
+      if (!answer.isOk() || answer.getUser().isDeleted() || answer.getUser().isRestricted()) {
         strangers.add(
             Diagnosis.degraded(
                 MEMBERS + "." + member.name(),

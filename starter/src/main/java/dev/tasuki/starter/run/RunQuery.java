@@ -12,6 +12,8 @@ import dev.tasuki.workflow.RunAttributes;
 import dev.tasuki.workflow.RunMemo;
 import dev.tasuki.workflow.RunTags;
 import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflow.chat.ChoicesWorkflow;
+import dev.tasuki.workflow.chat.LastNewsWorkflow;
 import io.temporal.common.SearchAttributeKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,8 @@ record RunQuery(NamespaceAttributes found, String text) {
     String others =
         Stream.of(
                 LockWorkflow.TYPE,
+                LastNewsWorkflow.TYPE,
+                ChoicesWorkflow.TYPE,
                 ReviewWorkflow.TYPE,
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,

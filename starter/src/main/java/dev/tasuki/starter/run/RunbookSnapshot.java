@@ -2,6 +2,7 @@ package dev.tasuki.starter.run;
 
 import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.RunbooksCheckup;
 import dev.tasuki.definition.Parameter;
@@ -57,7 +58,7 @@ record RunbookSnapshot(
                 runbooks.put(
                     id,
                     new OfLibrary(
-                        () -> ClusterRoles.of(checked.calls()),
+                        checked,
                         Suppliers.memoize(() -> checked.definition(language.getLanguage())),
                         Suppliers.memoize(() -> checked.pin(language.getLanguage())),
                         library.bundle())));
@@ -67,7 +68,7 @@ record RunbookSnapshot(
 
   /** Translated and pinned once: each alert asks every runbook. */
   private record OfLibrary(
-      Supplier<ClusterRoles> needed,
+      CheckedRunbook checked,
       Supplier<RunbookDefinition> translated,
       Supplier<PinnedRunbook> pinned,
       Optional<BundleOrigin> bundle)
@@ -84,7 +85,12 @@ record RunbookSnapshot(
 
     @Override
     public ClusterRoles roles() {
-      return needed.get();
+      return ClusterRoles.of(checked.calls());
+    }
+
+    @Override
+    public Optional<CheckedRunbook> source() {
+      return Optional.of(checked);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
+import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.Signer;
@@ -26,6 +27,7 @@ import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.workflow.RunAttributes;
 import dev.tasuki.workflow.RunInput;
 import dev.tasuki.workflow.RunTags;
+import dev.tasuki.workflow.chat.LastNewsWorkflow;
 import io.temporal.common.SearchAttributes;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -230,7 +232,11 @@ public final class Runs {
             .filter(question -> mayAnswer(person, view, question))
             .map(RunView.Question::gate)
             .toList();
-    return new RunPage(view, links.of(id), yours);
+    boolean delivered =
+        view.state().ended()
+            && ChatNotes.isBehind(view)
+            && temporal.presence(LastNewsWorkflow.idOf(view.firstRunId())) == Presence.OVER;
+    return new RunPage(delivered ? ChatNotes.caughtUp(view) : view, links.of(id), yours);
   }
 
   /** What Temporal knows of an id. */

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.TriggerStart;
 import dev.tasuki.library.BundleOrigin;
@@ -14,6 +15,11 @@ public interface StartableRunbook {
   RunbookDefinition definition();
 
   PinnedRunbook pin();
+
+  /** With its texts in every language; absent where it comes from no library. */
+  default Optional<CheckedRunbook> source() {
+    return Optional.empty();
+  }
 
   /** The reviewed bundle it was loaded with, also where it is a shipped one behind the bundle. */
   default Optional<BundleOrigin> bundle() {

@@ -2,14 +2,24 @@ package dev.tasuki.starter.slack;
 
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.signature.Signer;
+import dev.tasuki.slackapp.SlackApp;
+import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.run.Decisions;
+import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.starter.run.RunViewers;
+import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.Switching;
+import dev.tasuki.starter.slack.dialog.RunService;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
+import io.temporal.client.WorkflowClient;
+import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Slack, if {@code tasuki.yml} has it. */
@@ -22,41 +32,34 @@ final class SlackBeans {
       TasukiConfiguration configuration,
       Secrets secrets,
       Identities identities,
-      Runs runs,
-      Decisions decisions,
-      Clock clock) {
-    return new SlackEntrance(
-        configuration
-            .slack()
-            .map(
-                slack ->
-                    door(
-                        slack,
-                        configuration.language(),
-                        secrets,
-                        identities,
-                        new StarterRunService(runs, decisions),
-                        clock)));
-  }
-
-  private static SlackDoor door(
-      TasukiConfiguration.Slack slack,
-      Locale language,
-      Secrets secrets,
-      Identities identities,
       RunService service,
+      Audit audit,
       Clock clock) {
-    SlackSignature signature =
-        new SlackSignature(
-            () -> slack.signingSecrets().stream().map(secrets::find).toList(), clock);
     SlackDoor.Settings settings =
         new SlackDoor.Settings(
-            slack.api(),
-            slack.team(),
-            () -> secrets.find(slack.botToken()),
+            configuration,
+            secrets,
             identities::bySlackUser,
-            language);
-    return new SlackDoor(settings, signature, service);
+            (user, why) -> audit.refused("access", "slack:" + user, SlackApp.COMMAND, why),
+            clock);
+    return new SlackEntrance(configuration.slack().map(_ -> new SlackDoor(settings, service)));
+  }
+
+  @Singleton
+  WorkerChoices choices(WorkflowClient client, Signer signer, Allowances allowances, Clock clock) {
+    return new WorkerChoices(client, signer, allowances, clock);
+  }
+
+  @Singleton
+  RunService service(
+      Runs runs,
+      Decisions decisions,
+      Switching switching,
+      RunLocks locks,
+      RunViewers viewers,
+      Runbooks runbooks,
+      WorkerChoices choices) {
+    return new StarterRunService(runs, decisions, switching, locks, viewers, runbooks, choices);
   }
 
   /** Empty where no Slack is configured. */

@@ -57,7 +57,7 @@ final class SlackRoutes {
     Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     request.getHeaders().forEach(headers::put);
     try {
-      return response(door.enter(request.getPath(), BodyLimit.check(body), headers));
+      return response(door.enter(BodyLimit.check(body), headers));
     } catch (RunbookException e) {
       String peer = request.getRemoteAddress().getAddress().getHostAddress();
       audit.refused("access", "peer:" + peer, request.getPath(), e);

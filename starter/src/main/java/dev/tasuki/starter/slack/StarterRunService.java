@@ -1,17 +1,30 @@
 package dev.tasuki.starter.slack;
 
+import dev.tasuki.api.AnswerRequest;
+import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.api.StartAnswer;
 import dev.tasuki.api.StartRequest;
+import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
 import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.RunFilter;
+import dev.tasuki.starter.run.RunIndex;
+import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.starter.run.RunViewers;
+import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.Switching;
+import dev.tasuki.starter.slack.dialog.RunService;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,24 +32,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Passes what people do in Slack on to the same services that the API calls. */
-final class StarterRunService implements RunService {
+record StarterRunService(
+    Runs runs,
+    Decisions decisions,
+    Switching switching,
+    RunLocks runLocks,
+    RunViewers viewers,
+    Runbooks library,
+    WorkerChoices workers)
+    implements RunService {
+  private static final int MOST_PAGES = 10;
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
           .filter(RunState::ended)
           .map(RunState::word)
           .collect(Collectors.toUnmodifiableSet());
 
-  private final Runs runs;
-  private final Decisions decisions;
-
-  StarterRunService(Runs runs, Decisions decisions) {
-    this.runs = runs;
-    this.decisions = decisions;
-  }
-
   @Override
-  public StartAnswer start(Person person, StartRequest request) {
-    return runs.start(person, request, Optional.empty());
+  public StartAnswer start(Person person, StartRequest request, String requestId) {
+    return runs.start(person, request, Optional.of(requestId));
   }
 
   @Override
@@ -54,10 +68,59 @@ final class StarterRunService implements RunService {
     return runs.page(person, runs.find(person, run));
   }
 
+  /** Temporal lists open runs before closed ones. */
   @Override
   public List<RunSummary> open(Person person) {
-    return runs.list(person, RunFilter.ALL).runs().stream()
-        .filter(run -> run.ended().isEmpty() && !ENDED.contains(run.state()))
-        .toList();
+    List<RunSummary> open = new ArrayList<>();
+    for (int number = 1; number <= MOST_PAGES; number++) {
+      RunIndex.Page page =
+          runs.list(
+              person,
+              new RunFilter(
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  number));
+      page.runs().stream()
+          .filter(run -> run.ended().isEmpty() && !ENDED.contains(run.state()))
+          .forEach(open::add);
+      if (!page.more() || page.runs().stream().anyMatch(run -> run.ended().isPresent())) {
+        break;
+      }
+    }
+    return open;
+  }
+
+  @Override
+  public Answer command(Person person, String run, CommandRequest request) {
+    return decisions.command(person, run, request);
+  }
+
+  @Override
+  public Answer answer(Person person, String run, AnswerRequest request) {
+    return decisions.answer(person, run, request);
+  }
+
+  @Override
+  public Answer turn(Person person, SwitchRequest request) {
+    return switching.turn(person, request);
+  }
+
+  @Override
+  public List<LockSummary> locks(Person person) {
+    return viewers.locks(person, runLocks.list());
+  }
+
+  @Override
+  public List<CheckedRunbook> runbooks() {
+    return library.all().stream().flatMap(runbook -> runbook.source().stream()).toList();
+  }
+
+  @Override
+  public List<String> choices(
+      Person person, String runbook, Target cluster, String kind, String typed) {
+    return workers.of(person, runbook, cluster, kind, typed);
   }
 }

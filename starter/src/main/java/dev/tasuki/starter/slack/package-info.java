@@ -1,9 +1,9 @@
 /**
- * Slack as people reach us by it: {@code /runbook} commands and the buttons of questions.
+ * How requests of Slack come in, by HTTP or Socket Mode, who sent them, and how they are answered
+ * in time.
  *
- * <p>Enter by {@link dev.tasuki.starter.slack.SlackDoor}: nothing is read before its signature is
- * verified on the raw bytes. What runs do stands behind {@link
- * dev.tasuki.starter.slack.RunService}; no rule about who may decide comes in here.
+ * <p>Enter by {@link dev.tasuki.starter.slack.SlackDoor}: nothing of an HTTP request is read before
+ * its signature is verified on the raw bytes.
  */
 @NullMarked
 package dev.tasuki.starter.slack;

@@ -91,7 +91,7 @@ final class WorkerParts implements AutoCloseable {
     configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
     all.add(
         slack
-            .<Checkup>map(api -> new SlackChannelCheckup(api, channel(), language))
+            .<Checkup>map(api -> new SlackChannelCheckup(api, channels(), language))
             .orElseGet(() -> new LeftOut("slack", messages.text("slack.none"))));
     CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
     CompletableFuture<SortedMap<String, ClusterRoles>> roles =
@@ -139,8 +139,8 @@ final class WorkerParts implements AutoCloseable {
         .max(Comparator.comparing(configuration.worker().pools()::contains));
   }
 
-  private String channel() {
-    return configuration.slack().map(TasukiConfiguration.Slack::channel).orElse("");
+  private List<String> channels() {
+    return configuration.slack().map(one -> one.routing().all(one.channel())).orElse(List.of());
   }
 
   /** Workers of another pool hold the credentials of what is theirs. */

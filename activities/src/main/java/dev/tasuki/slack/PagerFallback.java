@@ -1,0 +1,90 @@
+package dev.tasuki.slack;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.tasuki.attempt.Announcement;
+import dev.tasuki.attempt.PageRequest;
+import dev.tasuki.attempt.Paged;
+import dev.tasuki.message.Messages;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.Wait;
+import dev.tasuki.runmessage.WaitKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Pages those whom a run has needed for a while and could not call in Slack. Thread-safe. */
+final class PagerFallback {
+  private static final Logger LOG = LoggerFactory.getLogger(PagerFallback.class);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final Surroundings around;
+  private final InstantSource clock;
+  private final Cache<String, Paged> paged = CacheBuilder.newBuilder().maximumSize(10_000).build();
+
+  PagerFallback(Surroundings around, InstantSource clock) {
+    this.around = around;
+    this.clock = clock;
+  }
+
+  private record Need(String key, Instant since, List<String> groups) {}
+
+  void call(Announcement announcement, Messages texts) {
+    RunView view = announcement.view();
+    for (Need need : unposted(announcement)) {
+      String key = announcement.run().firstRunId() + ":untold:" + need.key();
+      if (need.since().plus(PATIENCE).isBefore(clock.instant())
+          && paged.getIfPresent(key) == null) {
+        try {
+          paged.put(
+              key,
+              around
+                  .pager()
+                  .apply(
+                      new PageRequest(
+                          announcement.run(),
+                          key,
+                          need.groups(),
+                          texts.text(
+                              "wait.untold", view.title(), view.target().name(), view.id()))));
+        } catch (RunbookException e) {
+          LOG.warn(
+              "nobody could be paged for {} either; it is tried again: {}",
+              view.id(),
+              e.getMessage());
+        }
+      }
+    }
+  }
+
+  private static List<Need> unposted(Announcement announcement) {
+    RunView view = announcement.view();
+    List<Need> needs = new ArrayList<>();
+    for (RunView.Question question : view.questions()) {
+      String key = QuestionKey.of(question).text();
+      if (!announcement.messages().containsKey(key)) {
+        needs.add(
+            new Need(
+                key,
+                question.asked(),
+                question.approvals().stream().flatMap(List::stream).distinct().toList()));
+      }
+    }
+    // Who paused a run knows of it.
+    for (Wait wait : Wait.of(view, Optional.empty())) {
+      List<String> groups =
+          wait instanceof Wait.Answer(var form) ? form.who() : List.of(view.target().owner());
+      if (WaitKey.last(wait.key(), announcement.messages()).isEmpty()) {
+        wait.since().ifPresent(since -> needs.add(new Need(wait.key(), since, groups)));
+      }
+    }
+    return needs;
+  }
+}

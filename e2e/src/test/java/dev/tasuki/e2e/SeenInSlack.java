@@ -1,0 +1,47 @@
+package dev.tasuki.e2e;
+
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.Gestures;
+import dev.tasuki.sandbox.slack.SlackStandIn;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The Slack of a sandbox, as its people see it. */
+record SeenInSlack(Sandbox sandbox) {
+  SlackStandIn slack() {
+    return sandbox.slack().standIn();
+  }
+
+  Gestures as(String person) {
+    return slack().as(sandbox.person(person).slackUser());
+  }
+
+  /** Waits for the newest message of a run that has a text or a button. */
+  ChannelMessage message(String run, String text) {
+    Supplier<Optional<ChannelMessage>> look =
+        () ->
+            slack().messages().reversed().stream()
+                .filter(
+                    message ->
+                        message.metadata().toString().contains(run)
+                            && message.toString().contains(text))
+                .findFirst();
+    var _ = Await.until(Duration.ofMinutes(2), () -> look.get().isPresent());
+    return look.get()
+        .orElseThrow(
+            () -> new AssertionError("no message has " + text + ": " + slack().messages()));
+  }
+
+  void click(Gestures who, String run, String button) throws InterruptedException {
+    who.click(message(run, button), button);
+  }
+
+  Recovery watch() {
+    return new Recovery(sandbox, "", "", List.of(), Instant.now());
+  }
+}

@@ -1,0 +1,130 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.run.ChatNotes;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.Gestures;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Whole runs on real parts, by people who never leave Slack. */
+@ExtendWith(SharedSandbox.class)
+@Timeout(600)
+final class SlackRunsIT {
+  private static final Duration SOON = Duration.ofMinutes(2);
+
+  @Test
+  void aRunIsStartedByItsFormFoundAtHomeApprovedByTwoAtOnceAndStopped(Sandbox sandbox)
+      throws Exception {
+    SeenInSlack seen = new SeenInSlack(sandbox);
+    Gestures taro = seen.as(DemoPerson.TARO);
+    Gestures hanako = seen.as(DemoPerson.HANAKO);
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    taro.command("start node-replace target=prod-a patience=5s steady=5s");
+    taro.awaitWindow("parameter:node");
+    List<String> nodes = List.of();
+    for (int tries = 0; nodes.isEmpty() && tries < 20; tries++) {
+      nodes = taro.choices("parameter:node", "");
+    }
+    assertThat(nodes).contains(recovery.node());
+    taro.fill("parameter:node", recovery.node()).fill("mode", "execute").submit();
+    taro.awaitWindow("This is production");
+    taro.fill("name", "prod-a").submit();
+    String started = taro.awaitTold("Started").text().split("`", -1)[1];
+    seen.message(started, QuestionReference.APPROVE);
+    hanako.command("");
+    assertThat(hanako.awaitWindow("Waiting for you").json().toString())
+        .containsPattern("Approve\\? [^\"]*" + recovery.node());
+    taro.command("mine");
+    assertThat(taro.awaitWindow("Started by you").json().toString())
+        .contains(started)
+        .doesNotContain(recovery.node());
+    hanako.clickInWindow(RunButtons.DETAILS, started);
+    hanako.awaitWindow(QuestionReference.APPROVE);
+    hanako.command("deny " + started + " let the alert do it");
+    hanako.awaitWindow("let the alert do it");
+    hanako.submit();
+    assertThat(recovery.awaitEnd(started).state()).isEqualTo(RunState.DENIED);
+    seen.message(started, "denied by hanako");
+
+    sandbox.blockEvictions();
+    String run = recovery.alert();
+    ChannelMessage question = seen.message(run, QuestionReference.APPROVE);
+    // A click is acknowledged before it is carried out, so these two overlap.
+    taro.click(question, QuestionReference.APPROVE);
+    hanako.click(question, QuestionReference.APPROVE);
+    List<RunView.Answered> answers =
+        recovery.await(run, "changes", view -> !view.changes().isEmpty()).answers();
+    assertThat(answers).hasSize(1);
+    String winner = answers.getFirst().person();
+    assertThat((winner.equals(DemoPerson.TARO) ? hanako : taro).awaitTold("TSK314").text())
+        .contains(winner);
+    seen.message(run, "waits for budget");
+
+    seen.click(taro, run, RunButtons.STOP);
+    taro.awaitWindow("Undo what");
+    taro.fill("changes", "undo").fill("reason", "it hangs").submit();
+    assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);
+    assertThat(recovery.schedulable()).isTrue();
+  }
+
+  @Test
+  void formsAndTasksAreAnsweredAndTheEndArrivesThoughSlackRefusesIt(Sandbox sandbox)
+      throws Exception {
+    SeenInSlack seen = new SeenInSlack(sandbox);
+    Gestures hanako = seen.as(DemoPerson.HANAKO);
+    String run = ManualStart.execute(sandbox, "by-hand", Map.of(), "the provider is down");
+    seen.message(run, RunButtons.ANSWER);
+
+    hanako.command("pause " + run + " one moment");
+    seen.click(hanako, run, RunButtons.RESUME);
+    hanako.awaitWindow("This resumes the run");
+    hanako.submit();
+    seen.watch().await(run, "goes on", view -> view.state() != RunState.PAUSED);
+
+    seen.click(hanako, run, RunButtons.ANSWER);
+    hanako.awaitWindow("parameter:percent");
+    hanako.fill("parameter:percent", "80").submit();
+    assertThat(hanako.awaitWindow("at most 50").json().toString()).doesNotContain("Refused");
+    hanako.fill("parameter:percent", "30").submit();
+    seen.message(run, "answered by hanako");
+    seen.message(run, "Move 30 %");
+    hanako.command("locks");
+    assertThat(hanako.awaitTold("Locks").toString()).contains("prod-a/provider", run);
+    seen.click(hanako, run, RunButtons.ANSWER);
+    hanako.awaitWindow("The old record");
+    Cli terminal = new Cli(sandbox, DemoPerson.HANAKO);
+    seen.slack().faults().archive("C0TASUKI01");
+    try {
+      hanako.fill("checklist:1", "done").fill("parameter:proof", "OPS-1").submit();
+      assertThat(seen.watch().awaitEnd(run).state()).isEqualTo(RunState.DONE);
+      assertThat(
+              Await.until(
+                  SOON,
+                  () ->
+                      sandbox
+                          .api()
+                          .get("/api/v1/runs?state=done", sandbox.person(DemoPerson.HANAKO))
+                          .body()
+                          .matches("(?s).*" + run + "[^}]*\"ended\".*")))
+          .isTrue();
+      assertThat(terminal.show(run)).contains("Slack is behind", "is_archived");
+    } finally {
+      seen.slack().faults().mend();
+    }
+    seen.message(run, "· done");
+    seen.watch().await(run, "has told Slack", view -> !ChatNotes.isBehind(view));
+  }
+}

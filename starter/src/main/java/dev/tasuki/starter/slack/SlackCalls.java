@@ -1,0 +1,172 @@
+package dev.tasuki.starter.slack;
+
+import com.google.gson.JsonParseException;
+import com.slack.api.Slack;
+import com.slack.api.SlackConfig;
+import com.slack.api.methods.MethodsClient;
+import com.slack.api.methods.SlackApiException;
+import com.slack.api.methods.SlackApiTextResponse;
+import com.slack.api.util.http.SlackHttpClient;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.json.Json;
+import dev.tasuki.starter.slack.dialog.SlackReply;
+import dev.tasuki.starter.slack.dialog.SlackRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The starter's calls to Slack. */
+final class SlackCalls implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SlackCalls.class);
+  private static final int CALL_MILLIS = 5_000;
+  private static final String SLACKS_OWN = "hooks.slack.com";
+
+  private final Slack slack;
+  private final Supplier<String> token;
+  private final URI api;
+
+  /** A call that Slack refused or did not answer; the message is Slack's word for it. */
+  static final class Failed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Failed(String word) {
+      super(word);
+    }
+
+    String word() {
+      return String.valueOf(getMessage());
+    }
+  }
+
+  @FunctionalInterface
+  interface Call<R> {
+    R on(MethodsClient methods) throws IOException, SlackApiException;
+  }
+
+  SlackCalls(String api, Supplier<String> token) {
+    SlackConfig config = new SlackConfig();
+    config.setMethodsEndpointUrlPrefix(api);
+    config.setHttpClientCallTimeoutMillis(CALL_MILLIS);
+    config.setStatsEnabled(false);
+    this.slack =
+        Slack.getInstance(
+            config,
+            new SlackHttpClient(
+                SlackHttpClient.buildOkHttpClient(config)
+                    .newBuilder()
+                    .followRedirects(false)
+                    .build()));
+    this.token = token;
+    this.api = URI.create(api);
+  }
+
+  Slack client() {
+    return slack;
+  }
+
+  <R extends SlackApiTextResponse> R call(Call<R> call) {
+    try {
+      R answer = call.on(slack.methods(token.get()));
+      if (!answer.isOk()) {
+        throw new Failed(String.valueOf(answer.getError()));
+      }
+      return answer;
+    } catch (SlackApiException e) {
+      throw new Failed("HTTP " + e.getResponse().code());
+    } catch (IOException | JsonParseException e) {
+      throw new Failed(e.getClass().getSimpleName());
+    }
+  }
+
+  /** Opens a window, which Slack allows once and within three seconds; its id. */
+  String open(SlackRequest request, SlackReply.Modal modal) {
+    return call(m ->
+            m.viewsOpen(r -> r.triggerId(request.trigger()).viewAsString(Json.write(modal.view()))))
+        .getView()
+        .getId();
+  }
+
+  /** After a click, only if the window is still the one that was clicked in. */
+  void replace(SlackRequest request, String window, SlackReply.Modal modal) {
+    String hash =
+        request.kind() == SlackRequest.Kind.BUTTON
+            ? request.json().at("/view/hash").textValue()
+            : null;
+    call(
+        m ->
+            m.viewsUpdate(r -> r.viewId(window).hash(hash).viewAsString(Json.write(modal.view()))));
+  }
+
+  /** Tells one person, by the response URL, which needs no token, or else in the channel. */
+  boolean tell(SlackRequest request, SlackReply.Said said) {
+    if (allowed(request.responseUrl(), api) && responded(request.responseUrl(), said)) {
+      return true;
+    }
+    try {
+      call(
+          m ->
+              m.chatPostEphemeral(
+                  r ->
+                      r.channel(request.channel())
+                          .user(request.user())
+                          .text(said.text())
+                          .blocksAsString(Json.write(blocks(said)))
+                          .parse("none")
+                          .linkNames(false)));
+      return true;
+    } catch (Failed e) {
+      LOG.warn("Slack took no answer to {}: {}", request.user(), e.word());
+      return false;
+    }
+  }
+
+  static String json(SlackReply.Said said) {
+    return Json.write(
+        Map.of(
+            "response_type",
+            "ephemeral",
+            "replace_original",
+            false,
+            "text",
+            said.text(),
+            "blocks",
+            blocks(said)));
+  }
+
+  /** Slack takes a longer text than it takes blocks. */
+  private static List<Block> blocks(SlackReply.Said said) {
+    return SlackMessage.length(said.blocks()) > SlackMessage.LONGEST_BLOCKS
+        ? List.of()
+        : said.blocks();
+  }
+
+  /** Only addresses of Slack, or of the configured API, are ever called. */
+  static boolean allowed(String url, URI api) {
+    return url.startsWith("https://" + SLACKS_OWN + "/")
+        || url.startsWith(api.resolve("/").toString());
+  }
+
+  private boolean responded(String url, SlackReply.Said said) {
+    try (okhttp3.Response answer = slack.getHttpClient().postJsonBody(url, json(said))) {
+      return answer.isSuccessful();
+    } catch (IOException e) {
+      LOG.warn(
+          "an answer by response_url could not be delivered: {}", e.getClass().getSimpleName());
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      slack.close();
+    } catch (Exception e) {
+      throw new IllegalStateException("Slack's client could not be closed", e);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.AnswerRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.definition.Parameter;
+import dev.tasuki.definition.ParameterType;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.ErrorText;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runmessage.StepReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A form of a run, or a task by hand with its checklist. */
+record AnswerDialog(RunService service) {
+  private static final String CHECKLIST = "checklist:";
+
+  SlackReply ask(Visit visit) {
+    RunView view = view(visit);
+    RunView.Form form = form(visit, view);
+    List<Block> blocks =
+        new ArrayList<>(List.of(HeldDialog.about(view, SlackText.lines(form.text(), 2_600))));
+    // The text of a checkbox is cut after 75 characters, so each item is the label of its own.
+    for (int item = 1; item <= form.checklist().size(); item++) {
+      blocks.add(
+          Block.Input.of(
+              CHECKLIST + item,
+              item + ". " + form.checklist().get(item - 1),
+              InputElement.among(
+                  "checkboxes",
+                  List.of(InputElement.Option.of(visit.text("answer.tick"), "done")),
+                  List.of())));
+    }
+    parameters(form)
+        .forEach(field -> blocks.add(ParameterFields.of(visit, field, Optional.empty(), false)));
+    return visit.form("answer", RunButtons.ANSWER, visit.request().value(), blocks);
+  }
+
+  SlackReply sent(Visit visit) {
+    RunView view = view(visit);
+    RunView.Form form = form(visit, view);
+    List<Integer> ticked =
+        IntStream.rangeClosed(1, form.checklist().size())
+            .filter(item -> !visit.request().values(CHECKLIST + item).isEmpty())
+            .boxed()
+            .toList();
+    try {
+      return visit.said(
+          service.answer(
+              visit.person(),
+              view.id(),
+              new AnswerRequest(
+                  form.path(),
+                  form.revision(),
+                  ParameterFields.read(visit, parameters(form)),
+                  ticked,
+                  visit.request().clickId())));
+    } catch (RunbookException e) {
+      // Only the run knows the bounds of its fields; it names each field that is wrong in a line.
+      Map<String, String> mistakes = new TreeMap<>();
+      for (String line : String.valueOf(e.getMessage()).split("\n- ", -1)) {
+        form.fields().stream()
+            .filter(field -> line.startsWith("field " + field.name() + " "))
+            .forEach(
+                field ->
+                    mistakes.put(
+                        ParameterFields.idOf(field.name()),
+                        ErrorText.of(e.error(), line, visit.language())));
+      }
+      if (mistakes.isEmpty()) {
+        throw e;
+      }
+      return new SlackReply.Mistakes(mistakes);
+    }
+  }
+
+  private static List<Parameter> parameters(RunView.Form form) {
+    return form.fields().stream().map(AnswerDialog::parameter).toList();
+  }
+
+  private static Parameter parameter(RunView.Field field) {
+    List<ParameterType> types =
+        Stream.of(field.type().split(" of ", -1))
+            .map(word -> Json.convert(word, ParameterType.class))
+            .toList();
+    return new Parameter(
+        field.name(),
+        types.getFirst(),
+        types.stream().skip(1).findFirst(),
+        Optional.of(field.description()),
+        !field.required(),
+        field.preset().stream().findFirst(),
+        field.choices(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private RunView view(Visit visit) {
+    return service.page(visit.person(), visit.carried(StepReference.class).run()).view();
+  }
+
+  private static RunView.Form form(Visit visit, RunView view) {
+    return visit
+        .carried(StepReference.class)
+        .form(view)
+        .orElseThrow(() -> HeldDialog.outdated(visit, view));
+  }
+}

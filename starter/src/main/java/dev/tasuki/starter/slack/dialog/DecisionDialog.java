@@ -1,0 +1,152 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.runmessage.QuestionMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Answers to a question, each with the revision and the digest that the person saw. */
+record DecisionDialog(RunService service) {
+  static final String BREAK_GLASS = "tasuki.break-glass";
+
+  private static final String FIELD = "text";
+
+  SlackReply approve(Visit visit) {
+    return approve(visit, "");
+  }
+
+  private SlackReply approve(Visit visit, String typed) {
+    if (visit.person().equals(visit.listed()) || !needsListed(visit)) {
+      return decide(visit, visit.person(), Verdict.APPROVE, "", typed);
+    }
+    try {
+      return decide(visit, visit.listed(), Verdict.APPROVE, "", typed);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.NOT_APPROVER && e.error() != RunbookError.NOT_ALLOWED) {
+        throw e;
+      }
+      return new SlackReply.Refused(
+          Declined.markup(e, visit.texts()) + "\n" + visit.text("listed-only"));
+    }
+  }
+
+  SlackReply askName(Visit visit) {
+    return ask(visit, "typed", InputElement.line("").with("max_length", 255));
+  }
+
+  SlackReply named(Visit visit) {
+    return given(visit, "typed", name -> approve(visit, TypedCommand.narrow(name)));
+  }
+
+  SlackReply askReason(Visit visit) {
+    return reasonForm(visit, question(visit), "", "");
+  }
+
+  static SlackReply reasonForm(
+      Visit visit, QuestionReference question, String asked, String reason) {
+    return visit.form(
+        "deny",
+        QuestionReference.DENY,
+        question.text(),
+        blocks(visit, "deny", question, asked, InputElement.reason(reason)));
+  }
+
+  SlackReply denied(Visit visit) {
+    return given(visit, "deny", reason -> decide(visit, visit.person(), Verdict.DENY, reason, ""));
+  }
+
+  SlackReply askBreakGlass(Visit visit) {
+    return ask(visit, "glass", InputElement.reason(""));
+  }
+
+  SlackReply breakGlass(Visit visit) {
+    return given(
+        visit, "glass", reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
+  }
+
+  /** Many can edit a user group, so it counts only for a question that is known to be mild. */
+  private boolean needsListed(Visit visit) {
+    QuestionReference clicked = question(visit);
+    try {
+      return service.page(visit.person(), clicked.workflowId()).view().questions().stream()
+          .filter(
+              open -> open.gate().equals(clicked.gate()) && open.digest().equals(clicked.digest()))
+          .allMatch(open -> QuestionMessage.risk(open.risk()).atLeast(Risk.DANGEROUS));
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.NOT_ALLOWED) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  /** The click id is the same for every click of this person on this button: one decision. */
+  private SlackReply decide(Visit visit, Person as, Verdict verdict, String reason, String typed) {
+    SlackRequest click = visit.request();
+    QuestionReference question = question(visit);
+    boolean alone = click.name().equals(BREAK_GLASS);
+    String id =
+        SlackRequest.idOf(
+            List.of(
+                click.teams().getLast(),
+                click.user(),
+                click.message(),
+                question.workflowId(),
+                question.gate(),
+                question.revision(),
+                question.digest(),
+                verdict,
+                alone ? BREAK_GLASS : typed));
+    return visit.said(
+        service.decide(
+            as,
+            question.workflowId(),
+            new DecisionRequest(
+                question.gate(),
+                question.revision(),
+                question.digest(),
+                verdict,
+                reason,
+                id,
+                Optional.of(typed).filter(name -> !name.isEmpty()),
+                alone)));
+  }
+
+  private static SlackReply ask(Visit visit, String name, InputElement element) {
+    return visit.form(
+        name,
+        visit.request().name(),
+        question(visit).text(),
+        blocks(visit, name, question(visit), "", element));
+  }
+
+  private static List<Block> blocks(
+      Visit visit, String name, QuestionReference question, String asked, InputElement element) {
+    return List.of(
+        Block.Section.of(
+            visit.text(name + ".about", SlackText.code(question.workflowId(), 300))
+                + "\n"
+                + SlackText.line(asked, 600)),
+        Block.Input.of(FIELD, visit.text(name + ".label"), element));
+  }
+
+  private static SlackReply given(Visit visit, String name, Function<String, SlackReply> then) {
+    String text = visit.request().field(FIELD);
+    return text.isEmpty() ? visit.mistake(FIELD, name + ".empty") : then.apply(text);
+  }
+
+  private static QuestionReference question(Visit visit) {
+    return QuestionReference.parse(visit.request().value())
+        .orElseThrow(() -> Declined.usage("not-ours"));
+  }
+}

@@ -1,0 +1,53 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.message.Messages;
+import dev.tasuki.problem.ErrorText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A refusal whose text, with its markup, is among the messages of this package. */
+public final class Declined extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final RunbookError error;
+  private final String key;
+  private final String[] data;
+
+  public Declined(RunbookError error, String key, String... data) {
+    super(key);
+    this.error = error;
+    this.key = key;
+    this.data = data.clone();
+  }
+
+  static Declined usage(String key, String... data) {
+    return new Declined(RunbookError.USAGE_WRONG, key, data);
+  }
+
+  public String markup(Messages texts) {
+    return texts.text("refused", why(texts), error.id());
+  }
+
+  /** Any other refusal, in the same form. */
+  public static String markup(RunbookException refusal, Messages texts) {
+    return texts.text(
+        "refused",
+        SlackText.lines(
+            ErrorText.of(refusal.error(), String.valueOf(refusal.getMessage()), texts.language()),
+            2000),
+        refusal.error().id());
+  }
+
+  /** For the audit. */
+  public RunbookException inEnglish() {
+    return new RunbookException(
+        error, SlackText.shown(why(Messages.of(Declined.class, Locale.ENGLISH))));
+  }
+
+  private String why(Messages texts) {
+    return texts.text(key, Stream.of(data).map(text -> SlackText.line(text, 200)).toArray());
+  }
+}

@@ -1,0 +1,127 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.blockkit.StartOffer;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.NearestName;
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.slackapp.SlackApp;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The tables of words, buttons and forms. A new one is a line here, and a word also one in help.
+ */
+public final class Dialogs {
+  private final Map<String, BiFunction<Visit, TypedCommand, SlackReply>> words = new TreeMap<>();
+  private final Map<String, Function<Visit, SlackReply>> buttons = new TreeMap<>();
+  private final Map<String, Function<Visit, SlackReply>> forms = new TreeMap<>();
+  private final LoadedChoices choices;
+
+  public Dialogs(RunService service, TasukiConfiguration configuration, InstantSource clock) {
+    choices = new LoadedChoices(service, configuration);
+    HomeDialog home = new HomeDialog(service, new TargetLookup(configuration));
+    SearchDialog search = new SearchDialog(service);
+    StartForm form = new StartForm(service, choices);
+    StartDialog start = new StartDialog(service, form);
+    RunDialog run = new RunDialog(service, configuration, clock, home);
+    DecisionDialog decision = new DecisionDialog(service);
+    HeldDialog held = new HeldDialog(service);
+    AnswerDialog answer = new AnswerDialog(service);
+    PauseDialog pause = new PauseDialog(service);
+
+    word((visit, _) -> home.home(visit), "");
+    word((visit, _) -> SlackReply.Said.of(visit.text("help")), "help", "--help");
+    word(search::typed, "search", "runbooks");
+    word(
+        (visit, typed) ->
+            typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed),
+        "start",
+        "plan");
+    word(run::status, "status", "runs");
+    word((visit, _) -> home.mine(visit), "mine");
+    word(run::show, "show", "approve", "answer", "retry", "skip", "done", "undo", "pass");
+    word(run::deny, "deny");
+    word(pause::typed, "pause", "resume");
+    word(held::typedStop, "stop", "abort");
+    word((visit, _) -> home.locks(visit), "locks");
+
+    buttons.put(SlackApp.ABOUT, search::aboutMessage);
+    buttons.put(RunButtons.DETAILS, run::details);
+    buttons.put(RunButtons.EXECUTE, start::execute);
+    buttons.put(StartOffer.ACTION, form::offered);
+    buttons.put(StartForm.TARGET, form::targetChosen);
+    buttons.put(QuestionReference.APPROVE, decision::approve);
+    forms.put(SearchDialog.FORM, search::sent);
+
+    dialog(StartForm.FORM, form::reopen, start::filledIn);
+    dialog(StartDialog.PLAN, start::plan, start::confirmed);
+    dialog(QuestionReference.APPROVE_TYPED, decision::askName, decision::named);
+    dialog(QuestionReference.DENY, decision::askReason, decision::denied);
+    dialog(DecisionDialog.BREAK_GLASS, decision::askBreakGlass, decision::breakGlass);
+    dialog(RunButtons.ANSWER, answer::ask, answer::sent);
+    dialog(RunButtons.PAUSE, pause::askPause, pause::sent);
+    dialog(RunButtons.RESUME, pause::askResume, pause::sent);
+    dialog(RunButtons.STOP, held::askStop, held::stopped);
+    for (WayOn way : WayOn.values()) {
+      dialog(
+          RunButtons.way(way.word()),
+          visit -> held.ask(visit, way),
+          visit -> held.ordered(visit, way));
+    }
+  }
+
+  /**
+   * Does what was asked for.
+   *
+   * @throws Declined or {@link dev.tasuki.problem.RunbookException} with what the person is told
+   */
+  public SlackReply answer(Visit visit) {
+    return switch (visit.request().kind()) {
+      case COMMAND -> command(visit);
+      case BUTTON -> buttons.getOrDefault(visit.request().name(), Dialogs::unknown).apply(visit);
+      case FORM -> forms.getOrDefault(visit.request().name(), Dialogs::unknown).apply(visit);
+      case CHOICES -> choices.load(visit);
+      case OTHER -> unknown(visit);
+    };
+  }
+
+  /** What a menu offers while its choices cannot be had. */
+  public static SlackReply.Options typedOnly(SlackRequest request) {
+    return LoadedChoices.withTyped(request, List.of());
+  }
+
+  private SlackReply command(Visit visit) {
+    TypedCommand typed = TypedCommand.parse(visit.request().value());
+    BiFunction<Visit, TypedCommand, SlackReply> handler = words.get(typed.verb());
+    if (handler == null) {
+      throw Declined.usage(
+          "typed.verb",
+          typed.verb(),
+          NearestName.of(typed.verb(), words.keySet()).orElse("search " + typed.text()));
+    }
+    return handler.apply(visit, typed);
+  }
+
+  private static SlackReply unknown(Visit visit) {
+    return new SlackReply.Refused(Declined.usage("not-ours").markup(visit.texts()));
+  }
+
+  private void word(BiFunction<Visit, TypedCommand, SlackReply> handler, String... names) {
+    Stream.of(names).forEach(name -> words.put(name, handler));
+  }
+
+  /** A button that opens a form of the same name. */
+  private void dialog(
+      String name, Function<Visit, SlackReply> clicked, Function<Visit, SlackReply> sent) {
+    buttons.put(name, clicked);
+    forms.put(name, sent);
+  }
+}

@@ -1,0 +1,181 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.CommandRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.json.Json;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.NowText;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runmessage.StepReference;
+import dev.tasuki.runmessage.WaitMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Orders about a held step, and the order to stop a run. */
+record HeldDialog(RunService service) {
+  private static final String CHANGES = "changes";
+  private static final String PROOF = "proof";
+  private static final String UNDO = "undo";
+  private static final String LEAVE = "leave";
+
+  SlackReply ask(Visit visit, WayOn way) {
+    RunView view = view(visit);
+    RunView.Held held = held(visit, view);
+    String key = WaitMessage.wayKey(held, way.word());
+    List<Block> blocks =
+        new ArrayList<>(
+            List.of(
+                Block.Header.of(visit.runTexts().text("button." + key)),
+                about(view, visit.runTexts().text(key)),
+                Block.Context.of(
+                    SlackText.line(
+                        held.path() + ": " + Sentences.in(held.why(), visit.language()), 600))));
+    for (String name : fields(held, way)) {
+      blocks.add(
+          Block.Input.of(ParameterFields.idOf(name), name, InputElement.line(""))
+              .optionalIf(way == WayOn.RETRY)
+              .withHint(
+                  way == WayOn.RETRY
+                      ? visit.text(
+                          "held.input", String.valueOf(held.input().getOrDefault(name, "–")))
+                      : ""));
+    }
+    if (way == WayOn.DONE && held.proof()) {
+      blocks.add(Block.Input.of(PROOF, visit.text("held.proof"), InputElement.line("")));
+    }
+    if (way == WayOn.ABORT) {
+      blocks.add(changes(visit, List.of()));
+    }
+    blocks.add(visit.reason("").optionalIf(way == WayOn.RETRY));
+    return visit.form("held", RunButtons.way(way.word()), visit.request().value(), blocks);
+  }
+
+  SlackReply ordered(Visit visit, WayOn way) {
+    RunView view = view(visit);
+    RunView.Held held = held(visit, view);
+    SlackRequest form = visit.request();
+    SortedMap<String, Object> fields = new TreeMap<>();
+    fields(held, way)
+        .forEach(
+            name ->
+                form.values(ParameterFields.idOf(name)).forEach(value -> fields.put(name, value)));
+    return visit.said(
+        service.command(
+            visit.person(),
+            view.id(),
+            new CommandRequest(
+                held.path(),
+                held.revision(),
+                way,
+                form.field(CHANGES).equals(UNDO),
+                form.field("reason"),
+                form.clickId(),
+                fields,
+                form.field(PROOF))));
+  }
+
+  SlackReply typedStop(Visit visit, TypedCommand typed) {
+    typed.allow("reason", UNDO, LEAVE);
+    RunView view =
+        service
+            .page(visit.person(), typed.subject().orElseThrow(() -> Declined.usage("typed.stop")))
+            .view();
+    List<String> said = Stream.of(UNDO, LEAVE).filter(typed::flag).toList();
+    return said.size() == 1 && !typed.reason(1).isEmpty()
+        ? stop(visit, view, typed.flag(UNDO), typed.reason(1))
+        : stopForm(visit, view, said.size() == 1 ? said : List.of(), typed.reason(1));
+  }
+
+  SlackReply askStop(Visit visit) {
+    return stopForm(
+        visit, service.page(visit.person(), visit.request().value()).view(), List.of(), "");
+  }
+
+  SlackReply stopped(Visit visit) {
+    return stop(
+        visit,
+        view(visit),
+        visit.request().field(CHANGES).equals(UNDO),
+        visit.request().field("reason"));
+  }
+
+  private SlackReply stop(Visit visit, RunView view, boolean undo, String reason) {
+    return visit.said(
+        service.command(
+            visit.person(),
+            view.id(),
+            new CommandRequest("", 0, WayOn.ABORT, undo, reason, visit.request().clickId())));
+  }
+
+  private static SlackReply stopForm(
+      Visit visit, RunView view, List<String> chosen, String reason) {
+    if (view.state().ended()) {
+      throw outdated(visit, view);
+    }
+    return visit.form(
+        "stop",
+        RunButtons.STOP,
+        Json.write(new StepReference(view.id(), view.firstRunId(), "", 0)),
+        List.of(
+            about(view, visit.text("stop.about", Integer.toString(view.changes().size()))),
+            changes(visit, chosen),
+            visit.reason(reason)));
+  }
+
+  private static Block changes(Visit visit, List<String> chosen) {
+    return Block.Input.of(
+        CHANGES,
+        visit.text("stop.changes"),
+        InputElement.among(
+            "radio_buttons",
+            Stream.of(UNDO, LEAVE)
+                .map(word -> InputElement.Option.of(visit.text("stop." + word), word))
+                .toList(),
+            chosen));
+  }
+
+  /** Which run a form is about, above a line of markup. */
+  static Block about(RunView view, String markup) {
+    return Block.Section.of(
+        "*"
+            + SlackText.line(
+                String.join(" · ", view.title(), view.target().name(), view.target().environment()),
+                300)
+            + "*\n"
+            + markup);
+  }
+
+  static Declined outdated(Visit visit, RunView view) {
+    return new Declined(
+        RunbookError.QUESTION_CLOSED, "outdated", NowText.of(view, visit.language()));
+  }
+
+  private static List<String> fields(RunView.Held held, WayOn way) {
+    return switch (way) {
+      case RETRY -> held.changeable();
+      case DONE -> held.needed();
+      case SKIP, UNDO, ABORT, PASS -> List.of();
+    };
+  }
+
+  private RunView view(Visit visit) {
+    StepReference step = visit.carried(StepReference.class);
+    RunView view = service.page(visit.person(), step.run()).view();
+    if (!view.firstRunId().equals(step.firstRunId())) {
+      throw outdated(visit, view);
+    }
+    return view;
+  }
+
+  private static RunView.Held held(Visit visit, RunView view) {
+    return visit.carried(StepReference.class).held(view).orElseThrow(() -> outdated(visit, view));
+  }
+}

@@ -1,0 +1,92 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.attempt.ChoicesRequest;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.InputElement.Option;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.definition.ParameterType;
+import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortText;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The options of menus that load while a person types. */
+record LoadedChoices(RunService service, TasukiConfiguration configuration) {
+  private static final Set<ParameterType> CONFIGURED =
+      Set.of(
+          ParameterType.CLUSTER,
+          ParameterType.ACCOUNT,
+          ParameterType.PERSON,
+          ParameterType.GROUP,
+          ParameterType.RUNBOOK);
+
+  /** The language has no type for nodes or namespaces, so they are known by their names. */
+  static Optional<String> sourceOf(String name, ParameterType type, boolean onCluster) {
+    if (CONFIGURED.contains(type)) {
+      return Optional.of(type.word());
+    }
+    return Stream.of(ChoicesRequest.NODES, ChoicesRequest.NAMESPACES)
+        .filter(
+            kind -> onCluster && type == ParameterType.NAME && name.matches("(?i).*" + kind + "?"))
+        .findFirst();
+  }
+
+  SlackReply load(Visit visit) {
+    SlackRequest request = visit.request();
+    String source = request.name();
+    if (source.equals(ChoicesRequest.NODES) || source.equals(ChoicesRequest.NAMESPACES)) {
+      StartRequest start = Json.read(request.note(), StartRequest.class);
+      return withTyped(
+          request,
+          start
+              .target()
+              .flatMap(new TargetLookup(configuration)::find)
+              .map(
+                  cluster ->
+                      service.choices(
+                          visit.person(), start.runbook(), cluster, source, typed(request)))
+              .orElse(List.of()));
+    }
+    String kind =
+        source.equals(StartForm.TARGET) ? request.json().path("block_id").asText() : source;
+    return new SlackReply.Options(
+        configured(kind).stream()
+            .filter(name -> name.contains(typed(request)) && Option.fits(name))
+            .limit(InputElement.MOST_OPTIONS)
+            .map(Option::of)
+            .toList());
+  }
+
+  /** What was typed can always be chosen: the cluster may be what is broken. */
+  static SlackReply.Options withTyped(SlackRequest request, List<String> names) {
+    return new SlackReply.Options(
+        Stream.concat(
+                names.stream().limit(InputElement.MOST_OPTIONS - 1L), Stream.of(typed(request)))
+            .distinct()
+            .filter(Option::fits)
+            .map(Option::of)
+            .toList());
+  }
+
+  Collection<String> configured(String kind) {
+    return switch (kind) {
+      case "cluster" -> configuration.clusters().keySet();
+      case "account" -> configuration.accounts().keySet();
+      case "person" -> configuration.people().members().keySet();
+      case "group" -> configuration.people().groups().keySet();
+      case "runbook" ->
+          service.runbooks().stream().map(runbook -> runbook.definition().id()).toList();
+      default -> List.of();
+    };
+  }
+
+  private static String typed(SlackRequest request) {
+    return ShortText.of(TypedCommand.narrow(request.value()).strip().toLowerCase(Locale.ROOT), 253);
+  }
+}

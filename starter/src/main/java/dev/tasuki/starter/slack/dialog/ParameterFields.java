@@ -1,0 +1,209 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.InputElement.Option;
+import dev.tasuki.definition.Parameter;
+import dev.tasuki.definition.ParameterType;
+import dev.tasuki.parameter.ParameterReading;
+import dev.tasuki.parameter.ParameterValues;
+import dev.tasuki.problem.ErrorText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.type.DurationText;
+import dev.tasuki.type.MomentText;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Typed parameters as the fields of a form, and back. */
+final class ParameterFields {
+  private static final String PREFIX = "parameter:";
+  private static final int LONGEST = 3_000;
+
+  private ParameterFields() {}
+
+  static String idOf(String parameter) {
+    return PREFIX + parameter;
+  }
+
+  /**
+   * The field of a parameter.
+   *
+   * @param onCluster whether nodes and namespaces can be loaded
+   */
+  static Block of(Visit visit, Parameter parameter, Optional<Object> given, boolean onCluster) {
+    List<String> initial =
+        given.or(parameter::defaultValue).map(value -> texts(parameter, value)).orElse(List.of());
+    return Block.Input.of(
+            idOf(parameter.name()), parameter.name(), element(visit, parameter, initial, onCluster))
+        .withHint(hint(visit, parameter))
+        .optionalIf(!parameter.required());
+  }
+
+  /** What was filled in; an empty field is left out, so that its default counts. */
+  static SortedMap<String, Object> read(Visit visit, List<Parameter> parameters) {
+    SortedMap<String, Object> values = new TreeMap<>();
+    for (Parameter parameter : parameters) {
+      List<String> given = visit.request().values(idOf(parameter.name()));
+      if (!given.isEmpty()) {
+        values.put(
+            parameter.name(),
+            parameter.type() == ParameterType.LIST
+                ? given.stream()
+                    .flatMap(String::lines)
+                    .filter(line -> !line.isBlank())
+                    .map(line -> tidy(parameter, line))
+                    .toList()
+                : tidy(parameter, given.getFirst()));
+      }
+    }
+    return values;
+  }
+
+  /** By the check that a start goes through. */
+  static Map<String, String> mistakes(
+      Visit visit, List<Parameter> parameters, SortedMap<String, Object> values) {
+    Map<String, String> mistakes = new TreeMap<>();
+    ParameterValues.check(parameters, values)
+        .complaints()
+        .forEach(
+            complaint ->
+                mistakes.put(
+                    idOf(complaint.parameter()),
+                    ErrorText.of(
+                        RunbookError.PARAMETER_INVALID, complaint.text(), visit.language())));
+    return mistakes;
+  }
+
+  /** Reads {@code ５分} as {@code 5m}; free text stays as it is. */
+  static String tidy(Parameter parameter, String typed) {
+    ParameterType type = itemType(parameter);
+    if (type == ParameterType.STRING || type == ParameterType.TEXT) {
+      return typed;
+    }
+    String narrow = TypedCommand.narrow(typed);
+    return type == ParameterType.DURATION
+        ? narrow
+            .replace("時間", "h")
+            .replaceAll("日間?", "d")
+            .replaceAll("分間?", "m")
+            .replaceAll("秒間?", "s")
+        : narrow;
+  }
+
+  private static ParameterType itemType(Parameter parameter) {
+    return parameter.type() == ParameterType.LIST
+        ? parameter.of().orElse(ParameterType.STRING)
+        : parameter.type();
+  }
+
+  private static InputElement element(
+      Visit visit, Parameter parameter, List<String> initial, boolean onCluster) {
+    boolean several = parameter.type() == ParameterType.LIST;
+    List<String> choices = texts(parameter, parameter.choices()).stream().distinct().toList();
+    if (!choices.isEmpty()
+        && choices.size() <= InputElement.MOST_OPTIONS
+        && choices.stream().allMatch(Option::fits)) {
+      return InputElement.among(
+          several ? "multi_static_select" : "static_select",
+          choices.stream().map(Option::of).toList(),
+          initial);
+    }
+    Optional<String> source =
+        LoadedChoices.sourceOf(parameter.name(), itemType(parameter), onCluster);
+    if (source.isPresent() && initial.stream().allMatch(Option::fits)) {
+      return InputElement.loading(source.get(), several, initial);
+    }
+    String text = String.join("\n", initial);
+    if (text.length() > LONGEST) {
+      throw Declined.usage("too-long");
+    }
+    boolean fits =
+        text.isEmpty() || ParameterReading.of(parameter, text) instanceof ParameterReading.Good;
+    // Slack refuses the whole form if a typed element begins with a value that it cannot hold.
+    return switch (fits || several ? parameter.type() : ParameterType.STRING) {
+      case BOOL ->
+          InputElement.among(
+              "radio_buttons",
+              List.of(Option.of(visit.text("yes"), "true"), Option.of(visit.text("no"), "false")),
+              List.of(text.toLowerCase(Locale.ROOT)));
+      case INT, NUMBER -> number(parameter).holding(text);
+      case TIMESTAMP ->
+          MomentText.parse(text)
+              .map(
+                  at ->
+                      InputElement.of("datetimepicker")
+                          .with("initial_date_time", at.getEpochSecond()))
+              .orElse(InputElement.of("datetimepicker"));
+      case URL -> InputElement.of("url_text_input").holding(text);
+      case TEXT, LIST -> InputElement.line(text).with("multiline", true);
+      case STRING,
+          DURATION,
+          QUANTITY,
+          NAME,
+          ARN,
+          CIDR,
+          CLUSTER,
+          ACCOUNT,
+          PERSON,
+          GROUP,
+          RUNBOOK,
+          SECRET,
+          ATTACHMENT ->
+          InputElement.line(text);
+    };
+  }
+
+  private static InputElement number(Parameter parameter) {
+    InputElement any =
+        InputElement.of("number_input")
+            .with("is_decimal_allowed", parameter.type() == ParameterType.NUMBER);
+    InputElement from =
+        parameter.min().map(min -> any.with("min_value", text(parameter, min))).orElse(any);
+    return parameter.max().map(max -> from.with("max_value", text(parameter, max))).orElse(from);
+  }
+
+  private static String hint(Visit visit, Parameter parameter) {
+    List<String> parts =
+        new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
+    if (parameter.choices().isEmpty()
+        && Set.of(ParameterType.SECRET, ParameterType.LIST).contains(parameter.type())) {
+      parts.add(visit.text("hint." + parameter.type().word()));
+    }
+    parameter.min().ifPresent(min -> parts.add(visit.text("hint.min", text(parameter, min))));
+    parameter.max().ifPresent(max -> parts.add(visit.text("hint.max", text(parameter, max))));
+    parameter.pattern().ifPresent(pattern -> parts.add(visit.text("hint.pattern", pattern)));
+    return String.join(" · ", parts);
+  }
+
+  private static List<String> texts(Parameter parameter, Object value) {
+    List<?> items =
+        switch (value) {
+          case List<?> list -> list;
+          case String text when parameter.type() == ParameterType.LIST ->
+              List.of(text.split(",", -1));
+          default -> List.of(value);
+        };
+    return items.stream().map(item -> text(parameter, item)).toList();
+  }
+
+  static String text(Parameter parameter, Object value) {
+    String text =
+        value instanceof Double number
+            ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+            : value.toString();
+    return itemType(parameter) == ParameterType.DURATION
+        ? DurationText.parse(text)
+            .filter(time -> time.toNanosPart() == 0)
+            .map(DurationText::write)
+            .orElse(text)
+        : text;
+  }
+}

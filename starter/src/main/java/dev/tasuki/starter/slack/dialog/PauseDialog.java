@@ -1,0 +1,94 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.run.NowText;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.Stopped;
+import dev.tasuki.runmessage.RunButtons;
+import java.util.List;
+import java.util.Locale;
+
+/** Pauses and resumes a run, a target or everything. Its forms carry the command as it is typed. */
+record PauseDialog(RunService service) {
+  private static final String PAUSE = "pause";
+
+  SlackReply typed(Visit visit, TypedCommand typed) {
+    typed.allow("reason", "target", "all");
+    SwitchRequest request = request(visit, typed, typed.reason(1));
+    return typed.verb().equals(PAUSE) && request.reason().isEmpty()
+        ? pauseForm(visit, typed.text())
+        : visit.said(service.turn(visit.person(), request));
+  }
+
+  SlackReply askPause(Visit visit) {
+    return pauseForm(visit, PAUSE + " " + visit.request().value());
+  }
+
+  /** What holds the run may be a pause of its target, or of everything: the person sees which. */
+  SlackReply askResume(Visit visit) {
+    RunView view = service.page(visit.person(), visit.request().value()).view();
+    String command =
+        Stopped.resume(view)
+            .map(line -> line.substring("tasuki ".length()))
+            .filter(line -> line.startsWith("resume"))
+            .orElseThrow(() -> HeldDialog.outdated(visit, view));
+    return visit.form(
+        "resume",
+        RunButtons.RESUME,
+        command,
+        List.of(
+            HeldDialog.about(view, SlackText.said(NowText.of(view, visit.language()), 600)),
+            scope(visit, command),
+            visit.reason("").optionalIf(true)));
+  }
+
+  SlackReply sent(Visit visit) {
+    return visit.said(
+        service.turn(
+            visit.person(),
+            request(
+                visit,
+                TypedCommand.parse(visit.request().value()),
+                visit.request().field("reason"))));
+  }
+
+  private static SlackReply pauseForm(Visit visit, String command) {
+    return visit.form(
+        PAUSE, RunButtons.PAUSE, command, List.of(scope(visit, command), visit.reason("")));
+  }
+
+  private static Block scope(Visit visit, String command) {
+    SwitchRequest request = request(visit, TypedCommand.parse(command), "");
+    String what =
+        request
+            .run()
+            .map(run -> visit.text("scope.run", SlackText.code(run, 300)))
+            .or(
+                () ->
+                    request
+                        .target()
+                        .map(target -> visit.text("scope.target", SlackText.code(target, 300))))
+            .orElse(visit.text("scope.all"));
+    return Block.Section.of(visit.text(request.action() + ".about", what));
+  }
+
+  private static boolean wide(TypedCommand typed) {
+    return typed.flag("all") || typed.option("target").isPresent();
+  }
+
+  private static SwitchRequest request(Visit visit, TypedCommand typed, String reason) {
+    // A run beside a target must not be taken for a reason: far more would be resumed.
+    if (wide(typed) == typed.subject().isPresent()) {
+      throw Declined.usage("typed.pause", typed.verb());
+    }
+    return new SwitchRequest(
+        typed.verb(),
+        typed.subject(),
+        typed.option("target").map(name -> name.toLowerCase(Locale.ROOT)),
+        typed.flag("all"),
+        reason,
+        visit.request().clickId());
+  }
+}

@@ -1,0 +1,101 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.record.Target;
+import dev.tasuki.runmessage.QuestionMessage;
+import dev.tasuki.runmessage.RunMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The plan of a start, for the person who asks for it in Slack. */
+final class PlanWords {
+  private static final int MOST = 15;
+  private static final int LONGEST = 300;
+
+  private final Messages messages;
+
+  PlanWords(Messages messages) {
+    this.messages = messages;
+  }
+
+  List<String> of(PlanAnswer plan, RunbookDefinition runbook) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        messages.text(
+            "plan.what", shown(runbook.title()), SlackText.code(plan.runbook(), LONGEST)));
+    Target target = plan.target();
+    lines.add(
+        target.isPlace()
+            ? messages.text(
+                "plan.where",
+                shown(target.environment()),
+                messages.text("kind." + target.kind()),
+                shown(target.name()))
+            : messages.text("plan.nowhere"));
+    if (!plan.parameters().isEmpty()) {
+      lines.add(messages.text("plan.with"));
+    }
+    runbook
+        .parameters()
+        .forEach(
+            parameter ->
+                Optional.ofNullable(plan.parameters().get(parameter.name()))
+                    .ifPresent(
+                        value ->
+                            lines.add(
+                                "    • "
+                                    + SlackText.code(
+                                        parameter.name()
+                                            + "="
+                                            + ParameterFields.text(parameter, value),
+                                        4 * LONGEST))));
+    lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
+    plan.changes().stream().limit(MOST).forEach(change -> lines.add("    • " + change(change)));
+    more(lines, plan.changes().size());
+    plan.gates().stream().limit(MOST).forEach(gate -> lines.add(gate(gate)));
+    if (!plan.open().isEmpty()) {
+      lines.add(messages.text("start.open"));
+      plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + shown(open)));
+      more(lines, plan.open().size());
+    }
+    return lines;
+  }
+
+  private void more(List<String> lines, int all) {
+    if (all > MOST) {
+      lines.add("    " + messages.text("more", Integer.toString(all - MOST)));
+    }
+  }
+
+  private String change(PlanAnswer.Change change) {
+    String what = change.title().isEmpty() ? change.step() : change.title();
+    return messages.text(
+        change.gate().isPresent() ? "plan.asked" : "plan.unasked",
+        shown(what),
+        shown(change.action()),
+        Messages.of(RunMessage.class, messages.language())
+            .text("risk." + QuestionMessage.risk(change.risk()).word()),
+        shown(Sentences.in(change.undo(), messages.language())));
+  }
+
+  private String gate(PlanAnswer.Question gate) {
+    String who =
+        gate.nobody()
+            .orElseGet(
+                () ->
+                    gate.people().isEmpty()
+                        ? messages.text("plan.nobody")
+                        : String.join(", ", gate.people()));
+    return messages.text(
+        "plan.gate", shown(gate.ask()), Integer.toString(gate.approvals().size()), shown(who));
+  }
+
+  private static String shown(String text) {
+    return SlackText.line(text, LONGEST);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.attempt.Paged;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.WebUi;
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.Mentions;
+import dev.tasuki.runmessage.QuestionMessage;
+import dev.tasuki.runmessage.RunMessage;
+import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.Wait;
+import dev.tasuki.runmessage.WaitMessage;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One run for one reader. No typed word decides anything: the person first sees what is asked. */
+record RunDialog(
+    RunService service, TasukiConfiguration configuration, InstantSource clock, HomeDialog home) {
+  /** Of Slack's 100 blocks in a window; what waits further shows once the first is answered. */
+  private static final int ROOM = 95;
+
+  SlackReply status(Visit visit, TypedCommand typed) {
+    typed.allow();
+    if (typed.subject().isEmpty()) {
+      return home.open(visit);
+    }
+    RunView view = service.page(visit.person(), typed.subject().get()).view();
+    return new SlackReply.Said(message(visit).of(view).text(), message(visit).blocks(view));
+  }
+
+  SlackReply show(Visit visit, TypedCommand typed) {
+    return typed
+        .subject()
+        .map(run -> window(visit, service.page(visit.person(), run).view()))
+        .orElseGet(() -> home.mine(visit));
+  }
+
+  SlackReply deny(Visit visit, TypedCommand typed) {
+    if (typed.subject().isEmpty()) {
+      return home.mine(visit);
+    }
+    RunView view = service.page(visit.person(), typed.subject().get()).view();
+    if (view.questions().size() != 1) {
+      return window(visit, view);
+    }
+    RunView.Question question = view.questions().getFirst();
+    return DecisionDialog.reasonForm(
+        visit,
+        reference(view, question),
+        question.ask(),
+        typed.reason(typed.words().indexOf(question.gate()) == 1 ? 2 : 1));
+  }
+
+  SlackReply details(Visit visit) {
+    return window(visit, service.page(visit.person(), visit.request().value()).view());
+  }
+
+  private SlackReply window(Visit visit, RunView view) {
+    Surroundings around =
+        new Surroundings(
+            new Mentions(configuration.people(), configuration.policy(), clock),
+            new WebUi(configuration)::of,
+            page -> new Paged(List.of(), page.groups()));
+    List<List<Block>> needs = new ArrayList<>();
+    for (RunView.Question question : view.questions()) {
+      List<Block> asked =
+          new ArrayList<>(new QuestionMessage(visit.runTexts(), around).details(view, question));
+      if (configuration.policy().breakGlass().isPresent() && question.confirm().isEmpty()) {
+        asked.add(
+            Block.Row.of(
+                visit.text("glass.offer"),
+                Block.Button.of(
+                    visit.text("glass.title"),
+                    DecisionDialog.BREAK_GLASS,
+                    reference(view, question).text())));
+      }
+      needs.add(asked);
+    }
+    WaitMessage waits = new WaitMessage(visit.runTexts(), visit.language(), around);
+    Wait.of(view, Optional.empty()).forEach(wait -> needs.add(waits.details(view, wait)));
+    List<Block> run = message(visit).details(view);
+    List<Block> blocks = new ArrayList<>();
+    while (!needs.isEmpty() && blocks.size() + needs.getFirst().size() + run.size() <= ROOM) {
+      blocks.addAll(needs.removeFirst());
+    }
+    if (!needs.isEmpty()) {
+      blocks.add(Block.Context.of(visit.text("more", Integer.toString(needs.size()))));
+    }
+    blocks.addAll(run);
+    return visit.window("run", blocks);
+  }
+
+  private static QuestionReference reference(RunView view, RunView.Question question) {
+    return new QuestionReference(
+        view.id(), question.gate(), question.revision(), question.digest());
+  }
+
+  private RunMessage message(Visit visit) {
+    return new RunMessage(visit.runTexts(), visit.language(), new WebUi(configuration)::of);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.AnswerRequest;
+import dev.tasuki.api.CommandRequest;
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.api.LockSummary;
+import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.api.RunPage;
+import dev.tasuki.api.RunSummary;
+import dev.tasuki.api.StartAnswer;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
+import java.util.List;
+
+/**
+ * What people in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
+ * dev.tasuki.problem.RunbookException} whose message is for that person.
+ */
+public interface RunService {
+  /** The same {@code requestId} of the same person is the same run. */
+  StartAnswer start(Person person, StartRequest request, String requestId);
+
+  /** What a start would do; nothing is started. */
+  PlanAnswer plan(Person person, StartRequest request);
+
+  /** Answers a question; a refusal changes nothing. */
+  Answer decide(Person person, String run, DecisionRequest request);
+
+  /** One run, by its id or a unique prefix of its hash. */
+  RunPage page(Person person, String run);
+
+  /** Open runs, newest first. */
+  List<RunSummary> open(Person person);
+
+  Answer command(Person person, String run, CommandRequest request);
+
+  Answer answer(Person person, String run, AnswerRequest request);
+
+  Answer turn(Person person, SwitchRequest request);
+
+  List<LockSummary> locks(Person person);
+
+  List<CheckedRunbook> runbooks();
+
+  /** Names of nodes or namespaces for the form of a runbook, as a worker lists them. */
+  List<String> choices(Person person, String runbook, Target cluster, String kind, String typed);
+}

@@ -1,0 +1,221 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.api.StartAnswer;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.Lines;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.definition.Parameter;
+import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.slackapp.SlackApp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** From a form or a typed line to the plan, and from its confirmation to the run. */
+record StartDialog(RunService service, StartForm form) {
+  static final String PLAN = "tasuki.plan";
+
+  private static final String NAME = "name";
+
+  /**
+   * A plan that a person was shown.
+   *
+   * @param request with the target and the digest of the definition
+   * @param cause the same for two clicks on one button, so that they are one run
+   */
+  record Shown(StartRequest request, String cause) {}
+
+  /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
+  SlackReply typed(Visit visit, TypedCommand typed) {
+    RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
+    StartRequest request = request(runbook, typed);
+    boolean plans = typed.verb().equals("plan");
+    boolean lacks =
+        runbook.parameters().stream()
+            .anyMatch(one -> one.required() && !request.parameters().containsKey(one.name()));
+    if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
+      return form.open(visit, request);
+    }
+    Shown asked = new Shown(request, visit.request().clickId());
+    if (plans) {
+      return plan(visit, asked);
+    }
+    if (!executes(request)) {
+      return start(visit, asked);
+    }
+    PlanAnswer plan = service.plan(visit.person(), request);
+    if (typed.confirmation().filter(given -> given.counts(plan)).isPresent()) {
+      return start(visit, pinned(asked, plan));
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        visit.text(
+            typed
+                .confirmation()
+                .map(given -> given.isOf(plan) ? "plan.mistyped" : "plan.other")
+                .orElse("plan.first")));
+    lines.addAll(words(visit, plan));
+    String again =
+        SlackText.code(
+            SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
+    lines.add(
+        Confirmation.byName(plan)
+            ? visit.text("plan.confirm.name", visit.text("kind." + plan.target().kind()), again)
+            : visit.text("plan.confirm.yes", again));
+    String value = Json.write(asked);
+    return SlackReply.Said.of(
+        lines,
+        value.length() > Block.Button.LONGEST_VALUE
+            ? List.of()
+            : List.of(
+                new Block.Actions(
+                    PLAN,
+                    List.of(
+                        Block.Button.of(visit.runTexts().text("button.start"), PLAN, value)
+                            .primary()))));
+  }
+
+  SlackReply filledIn(Visit visit) {
+    StartRequest request = form.read(visit);
+    Map<String, String> mistakes =
+        ParameterFields.mistakes(
+            visit, form.runbook(visit, request.runbook()).parameters(), request.parameters());
+    return mistakes.isEmpty()
+        ? plan(visit, new Shown(request, visit.request().clickId()))
+        : new SlackReply.Mistakes(mistakes);
+  }
+
+  /** Carries out what a diagnosis or a dry run only looked at. */
+  SlackReply execute(Visit visit) {
+    RunView view = service.page(visit.person(), visit.request().value()).view();
+    return plan(
+        visit,
+        new Shown(
+            new StartRequest(
+                view.runbook(),
+                Optional.of(view.target()).filter(Target::isPlace).map(Target::name),
+                view.parameters(),
+                Optional.of(Mode.EXECUTE.word()),
+                Optional.of(view.alert().map(AlertOrigin::name).orElse(view.reason())),
+                Optional.empty()),
+            "slack-" + view.firstRunId()));
+  }
+
+  SlackReply plan(Visit visit) {
+    return plan(visit, visit.carried(Shown.class));
+  }
+
+  private SlackReply plan(Visit visit, Shown asked) {
+    PlanAnswer plan = service.plan(visit.person(), asked.request());
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(
+        Block.Row.of(
+            "*" + visit.text("mode." + asked.request().mode().orElse(Mode.DRY_RUN.word())) + "*",
+            Block.Button.of(visit.text("plan.edit"), StartForm.FORM, "edit")));
+    blocks.addAll(Lines.sections(words(visit, plan)));
+    if (executes(asked.request()) && Confirmation.byName(plan)) {
+      blocks.add(
+          Block.Input.of(
+              NAME, visit.text("plan.name", plan.target().name()), InputElement.line("")));
+    }
+    return visit.form("plan", PLAN, Json.write(pinned(asked, plan)), blocks);
+  }
+
+  SlackReply confirmed(Visit visit) {
+    Shown shown = visit.carried(Shown.class);
+    if (executes(shown.request())) {
+      PlanAnswer plan = service.plan(visit.person(), shown.request());
+      if (Confirmation.byName(plan)
+          && !TypedCommand.narrow(visit.request().field(NAME)).equals(plan.target().name())) {
+        return visit.mistake(NAME, "plan.name.wrong", plan.target().name());
+      }
+    }
+    return start(visit, shown);
+  }
+
+  private List<String> words(Visit visit, PlanAnswer plan) {
+    return new PlanWords(visit.texts()).of(plan, form.runbook(visit, plan.runbook()));
+  }
+
+  private SlackReply start(Visit visit, Shown shown) {
+    StartAnswer answer = service.start(visit.person(), shown.request(), shown.cause());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        visit.text(
+            answer.joined() ? "start.joined" : "start.started", SlackText.code(answer.id(), 300)));
+    if (!answer.open().isEmpty()) {
+      lines.add(visit.text("start.open"));
+    }
+    answer.open().stream().limit(5).forEach(open -> lines.add("• " + SlackText.line(open, 300)));
+    return SlackReply.Said.of(
+        lines,
+        List.of(
+            new Block.Actions(
+                "started",
+                List.of(Block.Button.of(visit.text("open"), RunButtons.DETAILS, answer.id())))));
+  }
+
+  private static Shown pinned(Shown asked, PlanAnswer plan) {
+    return new Shown(
+        asked
+            .request()
+            .confirmed(
+                Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
+                plan.definitionDigest()),
+        asked.cause());
+  }
+
+  private static boolean executes(StartRequest request) {
+    return request.mode().equals(Optional.of(Mode.EXECUTE.word()));
+  }
+
+  private static StartRequest request(RunbookDefinition runbook, TypedCommand typed) {
+    if (typed.words().size() > 1) {
+      throw Declined.usage("typed.parameter", typed.words().get(1));
+    }
+    SortedMap<String, String> rest = new TreeMap<>(typed.named());
+    Function<String, Optional<String>> take = name -> Optional.ofNullable(rest.remove(name));
+    Optional<String> target = take.apply("target").map(name -> name.toLowerCase(Locale.ROOT));
+    Optional<String> mode = take.apply("mode").map(name -> name.toLowerCase(Locale.ROOT));
+    Optional<String> reason = take.apply("reason");
+    SortedMap<String, Object> parameters = new TreeMap<>();
+    for (Parameter parameter : runbook.parameters()) {
+      take.apply(parameter.name())
+          .ifPresent(
+              value -> parameters.put(parameter.name(), ParameterFields.tidy(parameter, value)));
+    }
+    Optional<String> incident = take.apply("run.incident").or(() -> take.apply("incident"));
+    Optional<String> drill = take.apply("run.drill").or(() -> take.apply("drill"));
+    if (drill.isPresent() && !drill.get().matches("(?i)true|false")) {
+      throw Declined.usage("typed.drill", drill.get());
+    }
+    if (!rest.isEmpty()) {
+      throw new Declined(
+          RunbookError.PARAMETER_INVALID, "start.parameter", runbook.id(), rest.firstKey());
+    }
+    return new StartRequest(
+        runbook.id(),
+        target,
+        parameters,
+        mode,
+        reason,
+        Optional.empty(),
+        incident,
+        drill.map(Boolean::valueOf));
+  }
+}

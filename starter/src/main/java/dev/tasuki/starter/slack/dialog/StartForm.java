@@ -1,0 +1,155 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.InputElement;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.blockkit.StartOffer;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.NearestName;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Mode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The form that starts a runbook: target, parameters, mode and reason. */
+record StartForm(RunService service, LoadedChoices choices) {
+  static final String FORM = "tasuki.start-form";
+  static final String TARGET = "tasuki.target";
+
+  /** {@code cluster}, {@code account} or {@code none}; also the name of the target's field. */
+  static String kindOf(RunbookDefinition runbook) {
+    return runbook.target().name().toLowerCase(Locale.ROOT);
+  }
+
+  RunbookDefinition runbook(Visit visit, String id) {
+    Map<String, CheckedRunbook> all =
+        service.runbooks().stream()
+            .collect(Collectors.toMap(one -> one.definition().id(), one -> one));
+    return Optional.ofNullable(all.get(id))
+        .orElseThrow(
+            () ->
+                new Declined(
+                    RunbookError.RUNBOOK_UNKNOWN,
+                    "start.unknown",
+                    id,
+                    NearestName.of(id, all.keySet())
+                        .map(near -> "start " + near)
+                        .orElse("search " + id)))
+        .definition(visit.language().getLanguage());
+  }
+
+  SlackReply offered(Visit visit) {
+    StartOffer offer = visit.carried(StartOffer.class);
+    return open(
+        visit,
+        new StartRequest(
+            offer.runbook(),
+            offer.target(),
+            offer.parameters(),
+            Optional.empty(),
+            Optional.of(offer.reason()),
+            Optional.empty()));
+  }
+
+  /** From the plan back to the form. */
+  SlackReply reopen(Visit visit) {
+    return open(visit, Json.read(visit.request().note(), StartDialog.Shown.class).request());
+  }
+
+  /** Slack asks for choices without the other fields, so the form has to carry the target. */
+  SlackReply targetChosen(Visit visit) {
+    return open(visit, read(visit));
+  }
+
+  /** Whether the form has to ask where. */
+  boolean lacksTarget(RunbookDefinition runbook, StartRequest request) {
+    return request.target().isEmpty() && choices.configured(kindOf(runbook)).size() > 1;
+  }
+
+  SlackReply open(Visit visit, StartRequest given) {
+    RunbookDefinition runbook = runbook(visit, given.runbook());
+    String kind = kindOf(runbook);
+    Collection<String> places = choices.configured(kind);
+    Optional<String> target =
+        given
+            .target()
+            .or(() -> places.stream().findFirst().filter(_ -> places.size() == 1))
+            .filter(places::contains);
+    List<Block> blocks = new ArrayList<>(List.of(Block.Header.of(runbook.title())));
+    runbook
+        .summary()
+        .filter(text -> !text.isBlank())
+        .ifPresent(text -> blocks.add(Block.Context.of(SlackText.line(text, 600))));
+    if (runbook.target() != TargetKind.NONE) {
+      blocks.add(
+          Block.Input.of(
+                  kind,
+                  visit.text("form." + kind),
+                  InputElement.loading(TARGET, false, target.stream().toList()))
+              .reporting());
+    }
+    runbook
+        .parameters()
+        .forEach(
+            parameter ->
+                blocks.add(
+                    ParameterFields.of(
+                        visit,
+                        parameter,
+                        Optional.ofNullable(given.parameters().get(parameter.name())),
+                        runbook.target() == TargetKind.CLUSTER)));
+    blocks.add(
+        Block.Input.of(
+            "mode",
+            visit.text("form.mode"),
+            InputElement.among(
+                "radio_buttons",
+                Stream.of(Mode.values())
+                    .map(
+                        mode ->
+                            InputElement.Option.of(visit.text("mode." + mode.word()), mode.word()))
+                    .toList(),
+                List.of(given.mode().orElse(Mode.DRY_RUN.word())))));
+    blocks.add(visit.reason(given.reason().orElse("")).optionalIf(true));
+    return visit.form(
+        "form",
+        FORM,
+        Json.write(
+            new StartRequest(
+                runbook.id(),
+                target,
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                given.incident(),
+                given.drill())),
+        blocks);
+  }
+
+  StartRequest read(Visit visit) {
+    SlackRequest form = visit.request();
+    StartRequest carried = Json.read(form.note(), StartRequest.class);
+    RunbookDefinition runbook = runbook(visit, carried.runbook());
+    return new StartRequest(
+        runbook.id(),
+        form.values(kindOf(runbook)).stream().findFirst(),
+        ParameterFields.read(visit, runbook.parameters()),
+        form.values("mode").stream().findFirst(),
+        form.values("reason").stream().findFirst(),
+        Optional.empty(),
+        carried.incident(),
+        carried.drill());
+  }
+}

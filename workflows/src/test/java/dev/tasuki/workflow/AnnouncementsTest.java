@@ -1,0 +1,82 @@
+package dev.tasuki.workflow;
+
+import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.definition.Step;
+import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.run.ChatNotes;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.workflow.chat.LastNewsWorkflow;
+import io.temporal.client.WorkflowStub;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+final class AnnouncementsTest extends OnTestServer {
+  private static final String ID = "node-replace:prod-a:7f3ak29q5d";
+
+  @Test
+  void theEndOfARunArrivesAfterSlackWasAwayForAnHour() throws Exception {
+    hands.killSlack();
+    WorkflowStub run = start(SampleRunbooks.of(action("fleet", "look")), ID, true);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    RunView end = run.query(RunOperations.VIEW, RunView.class);
+    assertThat(end.notes().getFirst()).startsWith("Slack is behind");
+
+    temporal.sleep(Duration.ofHours(1));
+    hands.mendSlack();
+    stub(LastNewsWorkflow.idOf(end.firstRunId())).getResult(Void.class);
+
+    assertThat(hands.announced)
+        .singleElement()
+        .satisfies(
+            last -> {
+              assertThat(last.view().state()).isEqualTo(RunState.DONE);
+              assertThat(last.complete()).contains(false);
+            });
+    replays(ID);
+  }
+
+  @Test
+  void aRunComesBackForItsTurnAndSaysMeanwhileThatSlackIsBehind() throws Exception {
+    hands.outOfTurn.set(1_000);
+    WorkflowStub run =
+        start(SampleRunbooks.of(gatedGroup("act", action("cordon", "cordon"))), ID, true);
+    await(run, view -> ChatNotes.isBehind(view) && !view.questions().isEmpty());
+    temporal.sleep(Duration.ofMinutes(1));
+    hands.outOfTurn.set(0);
+
+    temporal.sleep(Duration.ofMinutes(10));
+
+    await(run, view -> !ChatNotes.isBehind(view));
+    assertThat(hands.announced).singleElement().matches(news -> !news.view().questions().isEmpty());
+    replays(ID);
+  }
+
+  @Test
+  void aHundredStepsMakeAtMostOneUpdateInThreeSecondsAndTheLast() {
+    WorkflowStub run =
+        start(
+            SampleRunbooks.of(
+                IntStream.range(0, 100)
+                    .mapToObj(i -> action("look" + i, "look"))
+                    .toArray(Step[]::new)),
+            ID,
+            true);
+    run.getResult(RunOutcome.class);
+
+    RunView last = List.copyOf(hands.announced).getLast().view();
+    assertThat(last.state()).isEqualTo(RunState.DONE);
+    assertThat(hands.announced)
+        .hasSizeLessThanOrEqualTo(
+            2
+                + Math.toIntExact(
+                    Duration.between(last.started(), last.ended().orElseThrow()).toSeconds() / 3));
+  }
+}
