@@ -27,9 +27,7 @@ final class AttemptJournal {
     this.journal = journal;
     this.attempt = attempt;
     this.deadlineNanos = System.nanoTime() + info.getStartToCloseTimeout().toNanos();
-    this.entries =
-        new AttemptEntries(
-            action, attempt.call(), info.getWorkflowRunId() + "/" + info.getActivityId());
+    this.entries = new AttemptEntries(action, attempt.call());
   }
 
   /** Throws unless the hand may act. */

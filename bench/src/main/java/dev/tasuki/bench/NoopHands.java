@@ -46,11 +46,7 @@ final class NoopHands implements DynamicActivity {
     ActionAnswer answer = new ActionAnswer(new TreeMap<>(), true);
     // Only a change has heartbeats. It waits for the journal twice, as in a worker.
     if (!journal.equals(Journal.NONE) && info.getHeartbeatTimeout().isPositive()) {
-      AttemptEntries entries =
-          new AttemptEntries(
-              name,
-              arguments.get(0, ActionCall.class),
-              info.getWorkflowRunId() + "/" + info.getActivityId());
+      AttemptEntries entries = new AttemptEntries(name, arguments.get(0, ActionCall.class));
       journal.append(entries.intent(Starts.REQUESTER.name(), List.of(Starts.APPROVER.name())));
       journal.report(entries.outcome(answer)).join();
     }

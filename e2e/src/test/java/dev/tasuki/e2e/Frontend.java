@@ -1,5 +1,7 @@
 package dev.tasuki.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -195,6 +197,12 @@ final class Frontend implements AutoCloseable {
       activity.getRetryPolicyBuilder().setMaximumAttempts(1);
     }
     var _ = stubs.blockingStub().respondWorkflowTaskCompleted(done.build());
+  }
+
+  /** Temporal removes the run and its history in its own time. */
+  void delete(String run) {
+    Said said = said("workflow", "delete", "--workflow-id", run, "--yes");
+    assertThat(said.code()).as(said.text()).isZero();
   }
 
   private static WorkflowExecution execution(String run) {

@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.json.Json;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.record.Verdict;
@@ -22,6 +24,7 @@ import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.history.v1.HistoryEvent;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -38,6 +41,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -181,6 +185,7 @@ final class ProvenHistoriesIT {
         List.of(
             Map.entry(CORDON, edited.build()),
             Map.entry(CORDON, plain),
+            Map.entry(CORDON, genuine),
             Map.entry("kubernetes.uncordon", genuine),
             Map.entry(
                 ActivityNames.ANNOUNCE, temporal.activityInput(honest, ActivityNames.ANNOUNCE))));
@@ -263,15 +268,20 @@ final class ProvenHistoriesIT {
   }
 
   @Test
-  void aParkedRunGoesOnUnderTheNextKey() {
+  void aParkedRunGoesOnUnderTheNextKeyAndDeletingItHidesNothing() {
     assertDone(honest);
     assertThat(temporal.history(honest).toString()).contains("history-1/", "history-2/");
+
+    temporal.delete(honest);
+    assertThat(journalled(honest)).contains("decision asked hanako", "intent last", "outcome last");
   }
 
   @Test
   void whoPlaysTheInterpreterCanCallNeitherHandsNorTheEngine() {
     awaitEvents(interpreted, 4, "type: \"TSK339\"");
-    awaitLine("logs", "TSK339", interpreted, "call tasuki.announce");
+    awaitEvents(interpreted, 5, "EVENT_TYPE_ACTIVITY_TASK_FAILED");
+    assertThat(journalled(interpreted)).containsOnlyOnce("intent first");
+    awaitLine("journal", "TSK339", interpreted, "call tasuki.announce");
     other.assertUntouched();
   }
 
@@ -285,6 +295,7 @@ final class ProvenHistoriesIT {
   @Test
   void aDenialThatIsEditedInTheDatabaseApprovesNothing() {
     awaitLine("logs", "TSK339", editedDecision);
+    awaitLine("journal", editedDecision, "deny", "hanako");
     assertThat(other.awaitQuestion(editedDecision).questions().getFirst().approved()).isEmpty();
   }
 
@@ -337,6 +348,7 @@ final class ProvenHistoriesIT {
     List<Payload> opened = decode(DemoPerson.HANAKO, input, foreign);
     assertThat(opened.getFirst().getData().toStringUtf8()).contains(REASON);
     assertThat(opened.getLast()).isEqualTo(foreign);
+    assertThat(journalled(run)).contains("codec hanako").doesNotContain("codec taro");
     assertThat(sandbox.api().post(DECODE, sandbox.person(DemoPerson.HANAKO), "[1").status())
         .isEqualTo(400);
     Frontend.Said shown =
@@ -396,12 +408,33 @@ final class ProvenHistoriesIT {
   }
 
   private String textOf(String folder) {
-    try (Stream<Path> files = Files.walk(sandbox.folder().resolve(folder))) {
-      StringBuilder text = new StringBuilder();
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        text.append(Files.readString(file, StandardCharsets.ISO_8859_1));
-      }
-      return text.toString();
+    return textOf(sandbox.folder().resolve(folder).toFile());
+  }
+
+  /** Files that are still being written are renamed at any moment. */
+  private static String textOf(File file) {
+    File[] inside = file.listFiles((_, name) -> !name.endsWith(".part"));
+    try {
+      return inside == null
+          ? Files.readString(file.toPath(), StandardCharsets.ISO_8859_1)
+          : Stream.of(inside).map(one -> textOf(one)).collect(Collectors.joining());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Kind, step and person of each entry. */
+  private List<String> journalled(String run) {
+    try {
+      return JournalSearch.ofRun(run)
+          .in(new JournalFolder(sandbox.folder().resolve("journal")))
+          .map(
+              row ->
+                  ((row.kind() + " " + row.step()).strip()
+                          + " "
+                          + (row.kind().matches("intent|outcome") ? "" : row.person()))
+                      .strip())
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

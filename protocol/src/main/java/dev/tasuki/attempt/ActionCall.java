@@ -33,6 +33,8 @@ import java.util.TreeMap;
  * @param changes orders of people by which inputs of this step differ from what the runbook says,
  *     the latest last
  * @param pass by which an approver of a freeze lets the step pass
+ * @param turnedAway how many calls of the step a hand has refused without that counting as an
+ *     attempt; absent for none
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -51,7 +53,8 @@ public record ActionCall(
     List<String> cleared,
     Optional<Keeping> keeping,
     List<Signed<CommandRecord>> changes,
-    Optional<Signed<CommandRecord>> pass) {
+    Optional<Signed<CommandRecord>> pass,
+    Optional<Integer> turnedAway) {
   /** A reset takes with it how many groups there were. */
   public static final int ANY_GROUP = 0;
 
@@ -94,6 +97,7 @@ public record ActionCall(
         cleared,
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -116,23 +120,29 @@ public record ActionCall(
 
   /** The same, of whose answer only this is wanted. */
   public ActionCall keeping(Optional<Keeping> wanted) {
-    return with(wanted, changes, pass);
+    return with(wanted, changes, pass, turnedAway);
   }
 
   /** The same with inputs that people have changed. */
   public ActionCall changedBy(List<Signed<CommandRecord>> orders) {
-    return with(keeping, orders, pass);
+    return with(keeping, orders, pass, turnedAway);
   }
 
   /** The same, let through a freeze. */
   public ActionCall passing(Optional<Signed<CommandRecord>> by) {
-    return with(keeping, changes, by);
+    return with(keeping, changes, by, turnedAway);
+  }
+
+  /** The same after so many calls that were turned away. */
+  public ActionCall after(int refusals) {
+    return with(keeping, changes, pass, Optional.of(refusals).filter(count -> count > 0));
   }
 
   private ActionCall with(
       Optional<Keeping> wanted,
       List<Signed<CommandRecord>> orders,
-      Optional<Signed<CommandRecord>> by) {
+      Optional<Signed<CommandRecord>> by,
+      Optional<Integer> refusals) {
     return new ActionCall(
         input,
         target,
@@ -149,6 +159,7 @@ public record ActionCall(
         cleared,
         wanted,
         orders,
-        by);
+        by,
+        refusals);
   }
 }

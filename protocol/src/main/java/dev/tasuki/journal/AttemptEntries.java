@@ -13,13 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/**
- * The entries that a worker makes of one call of a hand.
- *
- * @param activity Temporal's run id and activity id: they come twice only if its database was set
- *     back
- */
-public record AttemptEntries(String action, ActionCall call, String activity) {
+/** The entries that a worker makes of one call of a hand. */
+public record AttemptEntries(String action, ActionCall call) {
   /** Before a change, with the people whose signatures the worker verified. */
   public JournalEntry intent(String requester, List<String> approvers) {
     Map<String, Object> details =
@@ -82,16 +77,17 @@ public record AttemptEntries(String action, ActionCall call, String activity) {
         JournalEntry.shortDigest(intentId() + found), "probe", action + ": " + found, Map.of());
   }
 
+  /** Of the call alone: it is the same when Temporal is set back, or somebody copies the call. */
   private String intentId() {
     return JournalEntry.shortDigest(
-        activity
-            + "\n"
-            + call.step()
-            + "\n"
-            + call.group()
-            + "\n"
-            + call.attempt()
-            + call.cleared());
+        Json.write(
+            List.of(
+                call.run(),
+                call.step(),
+                call.group(),
+                call.attempt(),
+                call.turnedAway().orElse(0),
+                call.cleared())));
   }
 
   private JournalEntry entry(String id, String kind, String text, Map<String, Object> own) {

@@ -48,6 +48,7 @@ final class StandstillTest {
     world.lifted().hasRan("a", "a").ended(RunState.DONE);
     assertThat(world.tokens().getFirst()).isEqualTo(world.tokens().getLast());
     assertThat(((ActionCall) world.made.getLast().input()).attempt()).isEqualTo(1);
+    assertThat(world.lastCall("cordon").turnedAway()).as("for the journal").contains(1);
   }
 
   @Test

@@ -22,10 +22,17 @@ final class RestoredDatabaseIT {
       all.forEach(Standing::senderDied);
       rig.startWorker("b", rig.temporalPort());
       Together.each(all, Standing::assertEverythingHappenedOnce);
+
+      rig.killWorker("b");
+      rig.restore();
+      // Nobody tells this worker, as when somebody sets the database back in secret.
+      rig.startWorker("untold", rig.temporalPort());
+      Together.each(all, Standing::assertEverythingHappenedOnce);
+
       SortedMap<String, Long> asked = new TreeMap<>();
       all.forEach(one -> asked.put(one.run(), rig.ledger.asked(one.run())));
 
-      rig.killWorker("b");
+      rig.killWorker("untold");
       rig.restore();
       rig.startWorkerAfterRestore("c");
 

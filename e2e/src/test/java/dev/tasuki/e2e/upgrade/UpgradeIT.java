@@ -30,7 +30,7 @@ final class UpgradeIT {
   private static final int NODES = 60;
 
   /** In which the calls end that were made without a proof. */
-  private static final Duration ROLL_OUT = Duration.ofMinutes(2);
+  private static final Duration ROLL_OUT = Duration.ofMinutes(1);
 
   @Test
   void whatTheReleaseLeftOpenGoesOnUnderThisVersionAndEachChangeHappensOnce(
@@ -58,7 +58,10 @@ final class UpgradeIT {
       ChildProcess plain = team.starter("starter");
       TeamServers.stop(starter);
 
-      // Later the team switches proofs and encryption on, with all those runs still open.
+      sandbox.allowEvictions();
+      between.assertReplacedOnce(between.awaitEnd(run));
+
+      // Later the team switches proofs and encryption on. The runs that wait are still open.
       TeamServers.stop(plain);
       TeamServers.stop(worker);
       Instant required = Instant.now().plus(ROLL_OUT);
@@ -68,7 +71,6 @@ final class UpgradeIT {
       assertThat(Await.until(ROLL_OUT, () -> Instant.now().isAfter(required))).isTrue();
 
       open.finish();
-      between.assertReplacedOnce(between.awaitEnd(run));
       assertThat(sandbox.kubernetes().effects().repeated()).isEmpty();
       assertThat(sandbox.aws().effects().repeated()).isEmpty();
     }

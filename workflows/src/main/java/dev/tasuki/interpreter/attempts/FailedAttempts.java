@@ -128,8 +128,7 @@ final class FailedAttempts {
   /** As in a pause, the attempt does not count and the step's time stands still. */
   private void awaitJournal(Node node, CallFailure failure) {
     StepMemory step = run.step(node);
-    step.attempt--;
-    step.attempts--;
+    step.turnAway();
     if (run.ends.stopping(node)) {
       atRest(node, failure);
       return;

@@ -36,8 +36,7 @@ final class Standstills {
     if (by.midway()) {
       step.began = true;
     } else {
-      step.attempt--;
-      step.attempts--;
+      step.turnAway();
     }
   }
 

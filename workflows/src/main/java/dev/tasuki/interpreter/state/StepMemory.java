@@ -75,6 +75,9 @@ public final class StepMemory {
   /** Of all groups together, for people. */
   public int attempts;
 
+  /** Calls that a hand refused, and whose number the next attempt takes again. */
+  public int turnedAway;
+
   public int group = 1;
   public int attempt;
   public Optional<Instant> deadline = Optional.empty();
@@ -204,6 +207,13 @@ public final class StepMemory {
   /** Whether it may have with the inputs that it has now. */
   public boolean happened() {
     return began && !(state == StepState.DONE && !changed);
+  }
+
+  /** A hand says that it did not act, for a reason that costs the step no attempt. */
+  public void turnAway() {
+    attempt--;
+    attempts--;
+    turnedAway++;
   }
 
   /** The attempts from now on have a new token and new time. */
