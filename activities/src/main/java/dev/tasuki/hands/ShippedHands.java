@@ -48,11 +48,14 @@ import dev.tasuki.kubernetes.pod.ForceDeletePodHand;
 import dev.tasuki.kubernetes.pod.PrunePodsHand;
 import dev.tasuki.kubernetes.pod.QuarantinePodsHand;
 import dev.tasuki.kubernetes.pod.ReleasePodsHand;
+import dev.tasuki.kubernetes.workload.InspectWorkloadHand;
 import dev.tasuki.kubernetes.workload.RolloutHand;
 import dev.tasuki.kubernetes.workload.RolloutStatusHand;
 import dev.tasuki.kubernetes.workload.ScaleHand;
 import dev.tasuki.kubernetes.workload.SetResourcesHand;
 import dev.tasuki.mesh.CheckMeshHand;
+import dev.tasuki.mesh.ReadRouteHand;
+import dev.tasuki.mesh.ShiftRouteHand;
 import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.people.TaskHand;
 import java.time.InstantSource;
@@ -115,6 +118,9 @@ public final class ShippedHands {
             new RollBackApplicationHand(clusters, clock),
             new RolloutHand(clusters),
             new RolloutStatusHand(clusters, clock),
+            new InspectWorkloadHand(clusters),
+            new ReadRouteHand(clusters),
+            new ShiftRouteHand(clusters),
             new RunJobHand(clusters, works, clock),
             new ScaleHand(clusters),
             new SetResourcesHand(clusters),

@@ -1,8 +1,7 @@
 /**
- * The hands that have a mesh's own tool, istioctl or linkerd, look at it: it runs in a Job, and
- * here is read what it wrote.
+ * The hands for service meshes: they read and shift routes, or run istioctl or linkerd in a Job.
  *
- * <p>Enter by a hand. Nothing that changes a mesh comes in.
+ * <p>Enter by a hand.
  */
 @NullMarked
 package dev.tasuki.mesh;

@@ -92,7 +92,8 @@ class ChangedTargetTest {
               Map.entry("kubernetes.set-resources", PODS),
               Map.entry("kubernetes.taint-node", WORKLOADS),
               Map.entry("kubernetes.untaint-node", WORKLOADS),
-              Map.entry("mesh.check", "ToolJobsIT")));
+              Map.entry("mesh.check", "ToolJobsIT"),
+              Map.entry("mesh.shift", "MeshRoutesIT")));
 
   private static final Path REAL =
       Path.of("../sandbox/src/test/java/dev/tasuki/sandbox/controlplane");

@@ -54,6 +54,7 @@ import dev.tasuki.catalogue.kubernetes.Events;
 import dev.tasuki.catalogue.kubernetes.Exec;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.GetObject;
+import dev.tasuki.catalogue.kubernetes.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.NodeLogs;
@@ -73,6 +74,8 @@ import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode;
 import dev.tasuki.catalogue.kubernetes.WaitFor;
 import dev.tasuki.catalogue.mesh.CheckMesh;
+import dev.tasuki.catalogue.mesh.ReadRoute;
+import dev.tasuki.catalogue.mesh.ShiftRoute;
 import dev.tasuki.catalogue.people.CallPhone;
 import dev.tasuki.catalogue.people.CreateTicket;
 import dev.tasuki.catalogue.people.DoTask;
@@ -136,6 +139,8 @@ public final class StandardCatalogue {
               HelmHistory.CONTRACT,
               HelmRollback.CONTRACT,
               CheckMesh.CONTRACT,
+              ReadRoute.CONTRACT,
+              ShiftRoute.CONTRACT,
               ChangeFreeze.CONTRACT,
               DescribeService.CONTRACT,
               MatchRunbooks.CONTRACT,
@@ -162,6 +167,7 @@ public final class StandardCatalogue {
               ReleasePods.CONTRACT,
               Rollout.CONTRACT,
               RolloutStatus.CONTRACT,
+              InspectWorkload.CONTRACT,
               RunJob.CONTRACT,
               Scale.CONTRACT,
               SetResources.CONTRACT,

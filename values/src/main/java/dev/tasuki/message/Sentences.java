@@ -51,6 +51,7 @@ public final class Sentences {
                 "histories",
                 "awsactions",
                 "alerts",
+                "workloads",
                 "calls",
                 "callers",
                 "probes",

@@ -30,8 +30,7 @@ final class FlatPods {
     Optional<ContainerStateTerminated> ended = lastEnded(containers);
     return new FlatPod(
         head,
-        status.getConditions().stream()
-            .anyMatch(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus())),
+        PodFields.ready(pod),
         Heads.text(status.getPhase(), 32),
         Heads.text(spec.getNodeName(), Heads.NAME),
         containers.stream().mapToLong(one -> Heads.number(one.getRestartCount())).sum(),

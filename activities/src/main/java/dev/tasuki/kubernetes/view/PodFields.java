@@ -16,6 +16,13 @@ public final class PodFields {
     return pod.getMetadata().getDeletionTimestamp() != null;
   }
 
+  /** Whether its condition Ready is True. */
+  public static boolean ready(Pod pod) {
+    return pod.getStatus() != null
+        && pod.getStatus().getConditions().stream()
+            .anyMatch(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus()));
+  }
+
   /** Whether its containers have ended for good. */
   public static boolean finished(Pod pod) {
     String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();

@@ -3,6 +3,7 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.read.Listing;
+import dev.tasuki.kubernetes.view.Heads;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
@@ -10,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,7 +30,7 @@ final class Revisions {
   }
 
   /** One of them; the template is as it was asked for. */
-  record Revision(long number, SortedMap<String, Object> template) {}
+  record Revision(String name, Instant created, long number, SortedMap<String, Object> template) {}
 
   /**
    * The one to go back to.
@@ -59,7 +61,7 @@ final class Revisions {
                                     .collect(Collectors.joining(", ")))));
   }
 
-  private List<Revision> of(GenericKubernetesResource workload) {
+  List<Revision> of(GenericKubernetesResource workload) {
     boolean deployment = Kind.DEPLOYMENT.word().equals(workload.getKind());
     ResourceDefinitionContext kept =
         new ResourceDefinitionContext.Builder()
@@ -85,12 +87,16 @@ final class Revisions {
   private static Revision ofReplicaSet(GenericKubernetesResource replicaSet) {
     String number = Metadata.annotation(replicaSet, DEPLOYMENT_REVISION);
     return new Revision(
+        replicaSet.getMetadata().getName(),
+        Heads.moment(replicaSet.getMetadata().getCreationTimestamp()),
         number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0,
         Templates.asAskedFor(Workloads.template(replicaSet)));
   }
 
   private static Revision ofControllerRevision(GenericKubernetesResource revision) {
     return new Revision(
+        revision.getMetadata().getName(),
+        Heads.moment(revision.getMetadata().getCreationTimestamp()),
         Tree.number(revision, "revision"),
         Templates.asAskedFor(Tree.map(revision, "data", "spec", "template")));
   }

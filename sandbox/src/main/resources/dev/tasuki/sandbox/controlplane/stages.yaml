@@ -76,6 +76,8 @@ spec:
       - key: .status.phase
         operator: In
         values: [Pending]
+      - key: '(.metadata.annotations["tasuki.dev/crashes"] // "never") as $at | select($at == "always" or $at == .spec.containers[0].resources.limits.memory) | $at'
+        operator: DoesNotExist
   next:
     statusTemplate: |
       {{ $now := Now }}
@@ -161,3 +163,43 @@ spec:
         operator: Exists
   next:
     delete: true
+---
+# The annotation is "always", or the memory limit at which the first container is killed.
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: pod-crashes
+spec:
+  resourceRef: { apiGroup: v1, kind: Pod }
+  selector:
+    matchExpressions:
+      - key: .metadata.deletionTimestamp
+        operator: DoesNotExist
+      - key: .status.phase
+        operator: In
+        values: [Pending]
+      - key: '(.metadata.annotations["tasuki.dev/crashes"] // "never") as $at | select($at == "always" or $at == .spec.containers[0].resources.limits.memory) | $at'
+        operator: Exists
+  next:
+    statusTemplate: |
+      {{ $always := eq (index .metadata.annotations "tasuki.dev/crashes") "always" }}
+      {{ $first := index .spec.containers 0 }}
+      conditions:
+      - type: Ready
+        status: "False"
+        lastTransitionTime: {{ Now | Quote }}
+      containerStatuses:
+      - name: {{ $first.name | Quote }}
+        image: {{ $first.image | Quote }}
+        imageID: ""
+        ready: false
+        restartCount: 5
+        state:
+          waiting:
+            reason: CrashLoopBackOff
+        lastState:
+          terminated:
+            exitCode: {{ if $always }}1{{ else }}137{{ end }}
+            reason: {{ if $always }}Error{{ else }}OOMKilled{{ end }}
+            finishedAt: {{ Now | Quote }}
+      phase: Running

@@ -1,0 +1,144 @@
+package dev.tasuki.mesh;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHand;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Patterns;
+import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import dev.tasuki.catalogue.mesh.ReadRoute;
+import dev.tasuki.catalogue.mesh.ReadRoute.Destination;
+import dev.tasuki.catalogue.mesh.ReadRoute.Input;
+import dev.tasuki.catalogue.mesh.ReadRoute.Output;
+import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.read.ApiPaths;
+import dev.tasuki.kubernetes.read.Listing;
+import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.ManagingTools;
+import dev.tasuki.kubernetes.view.PodFields;
+import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.mesh.RouteKind.Backend;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the routes of a Service, and counts the Ready pods behind each destination. */
+public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
+  private static final int MOST = 2_000;
+  private static final long UNKNOWN = -1;
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return ReadRoute.CONTRACT;
+  }
+
+  private record Found(RouteKind kind, GenericKubernetesResource route) {}
+
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    KubernetesClient client = clients.reading(attempt.call());
+    List<Found> found =
+        Stream.of(RouteKind.values())
+            .flatMap(
+                kind ->
+                    list(client, kind.apiVersion, kind.kind, input.namespace()).stream()
+                        .filter(route -> kind.serves(route, input.service()))
+                        .map(route -> new Found(kind, route)))
+            .limit(100)
+            .toList();
+    if (found.isEmpty()) {
+      return new Output(List.of(), List.of(), new ManagedBy("", "", ""));
+    }
+    Found first = found.getFirst();
+    Map<String, Long> ready = new TreeMap<>();
+    return new Output(
+        found.stream()
+            .map(one -> one.kind().kind + "/" + one.route().getMetadata().getName())
+            .toList(),
+        first.kind().backends(first.route()).stream()
+            .limit(200)
+            .map(
+                one ->
+                    new Destination(
+                        one.rule(),
+                        Heads.text(one.name(), 320),
+                        one.weight(),
+                        ready.computeIfAbsent(
+                            one.name(), _ -> ready(client, input.namespace(), one))))
+            .toList(),
+        ManagingTools.of(first.route()));
+  }
+
+  private static long ready(KubernetesClient client, String namespace, Backend backend) {
+    if (!backend.host().matches(Patterns.DNS_LABEL)) {
+      return UNKNOWN;
+    }
+    var service = client.services().inNamespace(namespace).withName(backend.host()).get();
+    if (service == null) {
+      return 0;
+    }
+    Map<String, String> selector = service.getSpec().getSelector();
+    if (selector.isEmpty()) {
+      return UNKNOWN;
+    }
+    List<SortedMap<String, Object>> subsets = List.of(new TreeMap<>());
+    if (!backend.subset().isEmpty()) {
+      var rules =
+          list(client, RouteKind.ISTIO.apiVersion, "DestinationRule", namespace).stream()
+              .filter(
+                  rule ->
+                      RouteKind.local(Tree.text(rule, "spec", "host"), rule).equals(backend.host()))
+              .toList();
+      if (rules.isEmpty()) {
+        // It may stand in the namespace of a client, or of Istio.
+        return UNKNOWN;
+      }
+      subsets =
+          rules.stream()
+              .flatMap(rule -> Tree.maps(rule, "spec", "subsets").stream())
+              .filter(subset -> Tree.text(subset, "name").equals(backend.subset()))
+              .map(subset -> Tree.map(subset, "labels"))
+              .toList();
+    }
+    return subsets.isEmpty() ? 0 : readyPods(client, namespace, selector, subsets.getFirst());
+  }
+
+  private static long readyPods(
+      KubernetesClient client,
+      String namespace,
+      Map<String, String> service,
+      Map<String, Object> subset) {
+    List<String> labels =
+        Stream.concat(service.entrySet().stream(), subset.entrySet().stream())
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .toList();
+    return Listing.all(client.pods().inNamespace(namespace), "", String.join(",", labels), MOST)
+        .stream()
+        .filter(pod -> PodFields.ready(pod) && !PodFields.terminating(pod))
+        .count();
+  }
+
+  /** None if the cluster does not have the kind. */
+  private static List<GenericKubernetesResource> list(
+      KubernetesClient client, String apiVersion, String kind, String namespace) {
+    try {
+      return Listing.all(
+          client
+              .genericKubernetesResources(ApiPaths.definition(client, apiVersion, kind))
+              .inNamespace(namespace),
+          "",
+          "",
+          MOST);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.TARGET_NOT_FOUND) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+}
