@@ -6,3 +6,4 @@ metadata:
 spec:
   logs:
   - logsFile: "FOLDER/container.log"
+    previousLogsFile: "FOLDER/container.log"

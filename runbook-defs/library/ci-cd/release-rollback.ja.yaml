@@ -1,0 +1,42 @@
+texts: ja
+title: 問題のあるリリースの切り戻し
+summary: >-
+  承認後、1 つ前のリリースに戻します。 Argo CD 管理下では Application
+  全体を戻し、自動同期は停止したままにします。 それ以外では Pod テンプレートだけを戻し、ConfigMap
+  や Helm の履歴は戻しません。 旧イメージが ECR にない場合や、アノテーション tasuki.dev/schema-version
+  が異なる場合は実行しません。 Git の revert と、Flux、Argo Rollouts、CodePipeline は手作業で対応します。
+symptoms.1: デプロイ後にエラーが増えた
+symptoms.2: ロールアウトが進まない
+symptoms.3: リリースの不具合
+symptoms.4: Argo CD の Application が Degraded
+parameters.namespace: Namespace
+parameters.workload: Deployment/api など。Argo CD なら Application/NAME も可
+parameters.toRevision: 戻し先のリビジョン。0 なら 1 つ前のリリース
+parameters.argoId: Argo CD 管理下での戻し先の履歴 ID
+parameters.argoNamespace: Argo CD の Namespace
+parameters.recent: この時間内のリリースを原因の候補とする
+parameters.onlyIfStuck: ロールアウトが完了したら何もしない
+parameters.downtime: ロールアウト中の Pod 不足を許容する
+parameters.burnRate: 切り戻し後に 1 未満を保つべき PromQL
+parameters.steady: 正常な状態を保つべき時間
+app.title: ワークロード、Pod、リリース履歴を確認
+proof.title: ログ、マニフェスト、イベントを保全
+well.message: ${vars.name} のロールアウトは完了しました。
+elsewhere.message: >-
+  ${vars.name} を切り戻しても ${steps.app.managedBy.tool} ${steps.app.managedBy.name} が元に戻します。管理元で
+  ${vars.at} のリリースを取り消してください: ${vars.release.differences.join("; ")}
+known.message: >-
+  ${vars.name}
+  の戻し先を決められません。リビジョンが残っていないか、直前の変更が切り戻しか同期の失敗です。
+  Argo CD 管理下では argoId、それ以外では toRevision で指定してください。
+old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
+finding.message: >-
+  ${vars.name} のリリース ${vars.from} は ${vars.at} にデプロイされました。異常な Pod は ${steps.app.failing}
+  個（${steps.app.fault.status}）、利用可能は ${steps.app.desired} 個中 ${steps.app.available} 個です。実行すると
+  ${vars.to} に切り戻します。データ移行の有無と変更点を確認してください:
+  ${vars.release.differences.join("; ")}
+back.gate: ${vars.name} をリビジョン ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻しますか？
+settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
+rolledBack.message: >-
+  ${vars.name} はリリース ${vars.to} で正常です。問題のリリースを Git で revert してください。 Argo CD
+  の自動同期を停止した場合、再開はその後です。先に再開すると再びデプロイされます。

@@ -1,0 +1,191 @@
+test: release-rollback
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, workload: Deployment/api, onlyIfStuck: true, steady: 5s }
+  answers:
+    app:
+      { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+        fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    application:
+      { status: { operationState: { phase: Succeeded },
+        history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
+        { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
+        { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
+    release-still-out/latest: { release: { previous: 40 } }
+    crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
+    log: {}
+    manifest: { metadata: { uid: u1 } }
+    events: {}
+    workload-may-roll/current: { rolls: true, available: 3, kept: 3, needed: 2, release: { revision: 41 } }
+    seen: { observed: true }
+    ready: { done: true, available: 3 }
+
+cases:
+  - name: the alert names a StatefulSet
+    alert: { name: KubeStatefulSetUpdateNotRolledOut, labels: { cluster: prod-a, namespace: shop, statefulset: db } }
+    expect: { starts: { target: prod-a, start: propose, params: { workload: StatefulSet/db } } }
+
+  - name: diagnose names the revision to go back to
+    mode: diagnose
+    expect: { outcome: done, message: "It would roll back to 40", ran: [] }
+
+  - name: Argo CD goes back past a repeated sync, and the burn rate falls
+    params: { burnRate: "slo:burn_rate" }
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      prometheus.query: [{ found: true, value: 14 }, { found: true, value: 0.2 }]
+    people:
+      - { at: argo/both, by: hanako, approve: true }
+    expect:
+      outcome: done
+      ran: [argo/pause, argo/back]
+      inputs: { argo/back: { application: shop, id: 0 } }
+      states: { burn/low: done }
+
+  - name: an undo deploys the release again before it resumes auto-sync
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+    people:
+      - { at: argo/both, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, undone: [argo/back, argo/pause], inputs: { argo/back/undo/forward: { id: 2 } } }
+
+  - name: an undo gives a Deployment its revision from before the run
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/deployment]
+      undone: [back/deployment]
+      inputs: { back/deployment/undo/deploymentUndo: { kind: Deployment, name: api, toRevision: 41 } }
+
+  - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
+    answers:
+      app:
+        { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+      seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/unblock, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/statefulSet, settle/unblock.0/delete]
+      undone: [back/statefulSet]
+      inputs: { back/statefulSet/undo/statefulSetUndo: { kind: StatefulSet, name: api, toRevision: 41 } }
+
+  - name: an undo gives a DaemonSet its revision from before the run
+    answers:
+      app:
+        { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/daemonSet]
+      undone: [back/daemonSet]
+      inputs: { back/daemonSet/undo/daemonSetUndo: { kind: DaemonSet, name: api, toRevision: 41 } }
+
+  - name: a rollback of Argo CD is not rolled back
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      history/application:
+        { status: { operationState: { phase: Succeeded },
+          history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
+          { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
+          { id: 2, revision: a, deployedAt: "2026-01-05T08:42:00Z" }] } }
+    expect: { outcome: refused, message: "It is not clear", ran: [] }
+
+  - name: a sync made while people think is not overwritten
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      history/application:
+        { status: { operationState: { phase: Succeeded },
+          history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
+          { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
+          { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
+      application:
+        { status: { operationState: { phase: Succeeded },
+          history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
+          { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
+          { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" },
+          { id: 3, revision: c, deployedAt: "2026-01-05T08:43:00Z" }] } }
+    people:
+      - { at: argo/both, by: hanako, approve: true }
+      - { at: argo/both, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: a fix deployed while people think is not overwritten
+    answers:
+      workload-may-roll/current: { rolls: true, release: { revision: 42 } }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: back, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: a changed schema forbids the rollback
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m,
+          forwardOnly: true }, fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: refused, message: "database schema", ran: [] }
+
+  - name: a deleted image forbids the rollback
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m,
+          previousImages: ["111122223333.dkr.ecr.eu-west-1.amazonaws.com/shop/api:1.7@sha256:2c26"] },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ecr: { error: not-found }
+    expect: { outcome: refused, message: "no longer in ECR", ran: [] }
+
+  - name: somebody rolls back while people think
+    answers:
+      release-still-out/latest: [{ release: { previous: 40 } }, { release: { previous: 0 } }]
+    people:
+      - { at: back, by: hanako, approve: true }
+    expect: { outcome: no-action, message: "rolled back already", ran: [] }
+
+  - name: the rollout was only slow
+    answers:
+      app: { done: true }
+    expect: { outcome: no-action, message: "after all", ran: [] }
+
+  - name: a release by Flux is left to a person
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: flux, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: handed-over, message: "flux shop would undo", ran: [] }
+
+  - name: an old release is not suspected
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: handed-over, message: "too long ago", ran: [] }

@@ -1,0 +1,143 @@
+runbook: release-rollback
+title: Roll a bad release back
+category: ci-cd
+owner: "@platform-sre"
+summary: >-
+  Brings back the release before, once a person agrees. Under Argo CD the whole Application goes back,
+  and its auto-sync stays paused. Otherwise only the pod template goes back, not ConfigMaps or Helm's
+  record. It refuses if the old image is gone from ECR, or if the templates differ in the annotation
+  tasuki.dev/schema-version. The revert in Git, Flux, Argo Rollouts and CodePipeline are left to a person.
+symptoms: [errors since the last deployment, rollout is stuck, bad release, Argo CD application is degraded]
+target: cluster
+max-duration: 45m
+premise:
+  - release-still-out:
+      { namespace: "${params.namespace}", workload: "${params.workload}", toRevision: "${params.toRevision}",
+        onlyIfStuck: "${params.onlyIfStuck}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload:
+    type: string
+    pattern: (Deployment|StatefulSet|DaemonSet|Application)/[-a-z0-9.]+
+    description: Such as Deployment/api, or Application/NAME of Argo CD
+  toRevision: { type: int, default: 0, min: 0, max: 1000000, description: The revision to go back to; 0 for the release before }
+  argoId: { type: int, optional: true, min: 0, max: 1000000, description: Under Argo CD the id in its history to go back to }
+  argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
+  recent: { type: duration, default: 2h, min: 1m, max: 30d, description: A release within this time is suspected }
+  onlyIfStuck: { type: bool, default: false, description: There is nothing to do once it has rolled out }
+  downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
+  burnRate: { type: text, default: "", description: PromQL that must stay under 1 afterwards }
+  steady: { type: duration, default: 15m, min: 5s, max: 1h, description: How long it must stay healthy }
+triggers:
+  - source: alertmanager
+    when: >-
+      alert.name in ["KubeDeploymentRolloutStuck", "KubeDeploymentReplicasMismatch",
+      "KubeStatefulSetUpdateNotRolledOut", "KubeDaemonSetRolloutStuck"]
+    target: ${alert.labels.cluster}
+    with:
+      namespace: ${alert.labels.namespace}
+      workload: >-
+        ${has(alert.labels.deployment) ? "Deployment/" + alert.labels.deployment : has(alert.labels.statefulset)
+        ? "StatefulSet/" + alert.labels.statefulset : "DaemonSet/" + alert.labels.daemonset}
+      onlyIfStuck: true
+    start: propose
+  - source: alertmanager
+    when: alert.name in ["ArgoCdAppUnhealthy", "ArgocdServiceUnhealthy"] && alert.labels.dest_namespace != ""
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.dest_namespace}", workload: "Application/${alert.labels.name}", onlyIfStuck: true }
+    start: propose
+
+preflight:
+  - id: app
+    title: Read the workload, its pods and its releases
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}", toRevision: "${params.toRevision}" }
+  - set:
+      name: steps.app.workload
+      release: steps.app.release
+      byArgo: steps.app.managedBy.tool == "argocd"
+      argoIn: 'steps.app.managedBy.namespace != "" ? steps.app.managedBy.namespace : params.argoNamespace'
+  - id: history
+    when: vars.byArgo
+    run: argocd-history
+    with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}" }
+  - id: proof
+    title: Seal logs, manifest and events
+    when: steps.app.fault.pod != ""
+    run: workload-evidence
+    with: { namespace: "${params.namespace}", pod: "${steps.app.fault.pod}" }
+
+decide:
+  - set:                                  # ids of Argo CD's history, or else revisions of the workload
+      from: steps.history.present.orValue(vars.release.revision)
+      to: "vars.byArgo ? params.argoId.orValue(steps.history.previous.orValue(-1)) : vars.release.previous"
+      at: steps.history.at.orValue(vars.release.at)
+      named: params.toRevision > 0 || params.argoId.hasValue()
+  - id: well
+    when: params.onlyIfStuck && steps.app.done
+    finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
+  - id: elsewhere
+    when: steps.app.managedBy.tool in ["flux", "controller"]
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.
+        Revert the release of ${vars.at} there: ${vars.release.differences.join("; ")}
+  - id: known
+    assert: >-
+      vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
+    message: >-
+      It is not clear what ${vars.name} should go back to: that revision is not kept, or the last change was
+      a rollback or a failed sync. Name it with argoId under Argo CD, and with toRevision otherwise.
+  - id: old
+    when: "!vars.named && vars.at + params.recent < now"
+    finish:
+      outcome: handed-over
+      message: The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it. Look at its pods.
+      next: pod-crashloop-recover
+      with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+  - id: checks
+    run: release-checks
+    with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. Failing pods: ${steps.app.failing}
+        (${steps.app.fault.status}); available: ${steps.app.available} of ${steps.app.desired}. It would roll back to ${vars.to}.
+        Look at whether it migrated data, and at what changed: ${vars.release.differences.join("; ")}
+
+act:
+  - lock: workload/${params.namespace}/${vars.name}
+    steps:
+      - guards:
+          - workload-may-roll:
+              { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
+                downtime: "${params.downtime}" }
+        steps:
+          - id: argo
+            when: vars.byArgo
+            run: argocd-roll-back         # asks, pauses auto-sync, rolls back
+            with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}" }
+          - id: back
+            when: "!vars.byArgo"
+            gate: Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?
+            run: workload-roll-back
+            with: { namespace: "${params.namespace}", workload: "${vars.name}", from: "${vars.from}", to: "${vars.to}" }
+      - id: settle
+        title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
+        run: workload-settle
+        with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
+
+verify:
+  - id: burn
+    when: params.burnRate != ""
+    run: metric-stays-low
+    with: { query: "${params.burnRate}", below: 1.0, steady: "${params.steady}" }
+  - id: rolledBack
+    finish:
+      outcome: done
+      message: >-
+        ${vars.name} is healthy on release ${vars.to}. Revert the bad release in Git. If Argo CD's auto-sync
+        was paused, switch it on only after that: before, it would deploy the bad release again.

@@ -1,0 +1,50 @@
+texts: ja
+title: 外部サービス障害中の処理の退避と復旧後の再送
+summary: >-
+  Lambda のコンシューマーが外部サービスを呼ぶ SQS キューが対象です。承認後、保持期間を 14
+  日に延ばしてコンシューマーを止め、復旧を最長 48 時間待って再開します。 2
+  回目の承認で、デッドレターを流量を抑えて再送します。保持期間は延ばしたままで、メッセージは削除しません。
+  機能フラグ、別事業者への切り替え、他のコンシューマー、連携先への連絡は手作業で対応します。
+symptoms.1: 外部 API の障害
+symptoms.2: デッドレターキューが増え続ける
+symptoms.3: 決済代行がタイムアウトする
+symptoms.4: 連携先が 503 を返す
+parameters.deadLetters: デッドレターキューの名前
+parameters.partnerUrl: 連携先のヘルスチェック URL。空ならキューのタグ tasuki:partner-url
+parameters.controlUrl: 切り分け用の別の外部 URL。これも失敗するなら自社側の問題
+parameters.region: アラームの発生リージョン
+parameters.rate: 1 秒あたりの再送件数
+parameters.steady: 正常な状態を保つべき時間
+here.message: >-
+  キューは ${params.region} にありますが、${target.name} のリージョンは ${target.region}
+  です。キューと同じリージョンの対象を選んでください。
+partner.title: デッドレターと連携先の状態の確認
+sources.title: デッドレターの送信元キューを確認
+oneSource.message: ${params.deadLetters} の送信元キューは ${size(steps.sources.names)} 個です。このランブックは 1 個の場合だけ使えます。
+well.message: 連携先は復旧しており、${params.deadLetters} は空です。
+ours.message: 自社側の問題と考えられます（${steps.partner.says}）。URL、認証情報、DNS、NAT、外向きの通信ルールを確認してください。
+byHand.message: >-
+  連携先は停止中（${steps.partner.says}）で、${steps.sources.names[0]} に稼働中の Lambda
+  コンシューマーはありません。他のコンシューマーは手作業で止めてください。メッセージは
+  ${steps.queue.retentionHours} 時間で失効します。復旧後にもう一度開始してください。
+findingBack.message: >-
+  連携先は応答しており、${params.deadLetters} にデッドレターが ${steps.partner.messages}
+  件あります。実行すると毎秒 ${params.rate}
+  件ずつ再送します。失敗の原因が連携先かどうか、コンシューマーのログを確認してください。
+finding.message: >-
+  連携先は停止中です（${steps.partner.says}）。デッドレターは ${steps.partner.messages} 件、滞留は
+  ${steps.queue.messages} 件で、${steps.queue.retentionHours} 時間で失効します。実行すると復旧まで
+  ${steps.sources.names[0]}
+  のコンシューマーを止めます。連携先の障害情報と、キューに他の処理が混在していないかを確認してください。
+buffer.gate: >-
+  連携先は停止中です（${steps.partner.says}）。${steps.sources.names[0]} のコンシューマーを止め、応答が
+  ${params.steady} 続いたら再承認なしで再開しますか？
+retain.title: 保持期間を 14 日に延長
+retain.undo: 保持期間を縮めると古いメッセージが消えます。
+stop.title: コンシューマーを停止
+back.title: 連携先の復旧を待機
+start.title: コンシューマーを再開
+drained.message: >-
+  連携先は応答しており、${params.deadLetters}
+  は空です。連携先で重複がないか確認してください。${steps.sources.names[0]} の元の保持期間は
+  ${steps.queue.retentionHours} 時間です。戻すのは滞留の解消後にしてください。

@@ -1,0 +1,106 @@
+test: third-party-outage-degrade
+given:
+  target: { name: prod, region: ap-northeast-1 }
+  params: { deadLetters: pay-dlq, steady: 5s }
+  answers:
+    url: { queueUrl: "https://sqs.example/1/pay" }
+    read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "12", MessageRetentionPeriod: "345600" } }
+    tags: { tags: { "tasuki:partner-url": "https://pay.example/health" } }
+    answers: { reachable: true, status: 503 }
+    sources: { queueUrls: ["https://sqs.example/1/pay"] }
+    consumers:
+      eventSourceMappings:
+        - { uuid: 11111111-1111-1111-1111-111111111111, state: Enabled }
+        - { uuid: 22222222-2222-2222-2222-222222222222, state: Disabled }
+    stop/each.0/switched: { state: Disabled }
+    start/each.0/switched: { state: Enabled }
+    back: [{ ok: false }, { ok: true }]
+    queue-may-redrive/health: { ok: true }
+    queue-may-redrive/tasks: {}
+    moved: { results: [{ status: COMPLETED }] }
+    empty: { attributes: { ApproximateNumberOfMessages: "0" } }
+
+cases:
+  - name: the alarm names a dead-letter queue
+    alert: { source: cloudwatch, name: pay, account: prod,
+      labels: { namespace: AWS/SQS, metric: ApproximateNumberOfMessagesVisible, QueueName: pay-dlq } }
+    expect: { starts: { target: prod, start: propose, params: { deadLetters: pay-dlq } } }
+
+  - name: diagnose says that the partner is down
+    mode: diagnose
+    expect: { outcome: done, message: "(HTTP 503): 12 dead letters", ran: [] }
+
+  - name: diagnose says that only dead letters are left
+    mode: diagnose
+    answers:
+      answers: { ok: true }
+    expect: { outcome: done, message: "It would send them again", ran: [] }
+
+  - name: work is buffered and sent later, and a consumer that was off stays off
+    people:
+      - { at: buffer, by: hanako, approve: true }
+      - { at: redrive/move, by: hanako, approve: true }
+      - { at: redrive/move, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [queues.0/retain, queues.1/retain, stop/each.0/switch, start/each.0/switch, redrive/move]
+
+  - name: an undo stops the move and leaves the consumers running
+    answers:
+      moved: { error: denied }
+      running: { results: [{ status: RUNNING, taskHandle: t1 }] }
+    people:
+      - { at: buffer, by: hanako, approve: true }
+      - { at: redrive/move, by: hanako, approve: true }
+      - { at: redrive/move, by: taro, approve: true }
+      - { at: redrive/moved, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      states: { redrive/move/undo/cancel: done }
+      inputs: { stop/each.0/switch/undo/enable: { params: { uuid: 11111111-1111-1111-1111-111111111111, enabled: true } } }
+
+  - name: a second move is refused
+    answers:
+      answers: { ok: true }
+      queue-may-redrive/tasks: { results: [{ status: RUNNING }] }
+    people:
+      - { at: redrive/move, by: hanako, approve: true }
+      - { at: redrive/move, by: taro, approve: true }
+      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: nothing is sent to a partner that fails again
+    answers:
+      answers: { ok: true }
+      queue-may-redrive/health: { ok: false }
+    people:
+      - { at: redrive/move, by: hanako, approve: true }
+      - { at: redrive/move, by: taro, approve: true }
+      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: the partner comes back while people think
+    answers:
+      read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
+      answers: [{ ok: false }, { ok: true }]
+    people:
+      - { at: buffer, by: hanako, approve: true }
+    expect: { outcome: no-action, message: "answers again", ran: [] }
+
+  - name: all is well
+    answers:
+      answers: { ok: true }
+      read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
+    expect: { outcome: no-action, message: "is empty", ran: [] }
+
+  - name: our own network is not waited for
+    params: { controlUrl: "https://example.com" }
+    answers:
+      answers: { reachable: false, error: timed out }
+      control: { reachable: false }
+    expect: { outcome: handed-over, message: "seems to be ours", ran: [] }
+
+  - name: other consumers are left to a person
+    answers:
+      consumers: {}
+    expect: { outcome: handed-over, message: "expire after 96 hours", ran: [] }

@@ -1,0 +1,131 @@
+runbook: third-party-outage-degrade
+title: Buffer work while a partner is down, and send it afterwards
+category: external-services
+owner: "@platform-sre"
+summary: >-
+  For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14
+  days, stops the consumers, waits up to 48 hours for the partner, and starts them again. A second
+  question sends the dead letters back at a limited rate. The longer retention stays; no message is
+  deleted. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
+symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
+target: account
+lock: queue/${params.deadLetters}
+premise:
+  - partner-work-left: { deadLetters: "${params.deadLetters}", url: "${params.partnerUrl}" }
+parameters:
+  deadLetters: { type: string, pattern: "[-\\w.]{1,80}", description: Name of the dead-letter queue }
+  partnerUrl: { type: string, default: "", description: The partner's health URL; empty for the queue's tag tasuki:partner-url }
+  controlUrl: { type: url, optional: true, description: Another outside URL; if it fails too the fault is ours }
+  region: { type: string, default: "", max: 30, description: The region that the alarm came from }
+  rate: { type: int, default: 10, min: 1, max: 500, description: Dead letters to send back each second }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long it must stay healthy }
+triggers:
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/SQS" && alert.labels.metric == "ApproximateNumberOfMessagesVisible"
+      && alert.labels.QueueName.matches("(?i)dlq|dead")
+    target: ${alert.account}
+    with: { deadLetters: "${alert.labels.QueueName}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - id: here
+    assert: params.region in ["", target.region]
+    message: The queue is in ${params.region}, and ${target.name} works in ${target.region}. Choose a target in that region.
+  - id: partner
+    title: Read the dead letters, and ask the partner
+    run: partner-state
+    with: { deadLetters: "${params.deadLetters}", url: "${params.partnerUrl}" }
+  - { id: control, when: params.controlUrl.hasValue(), action: http.probe, with: { url: "${params.controlUrl.value()}" } }
+  - id: sources
+    title: Which queue do the dead letters come from?
+    action: aws.call
+    with: { service: sqs, operation: ListDeadLetterSourceQueues, params: { queueUrl: "${steps.partner.queueUrl}" } }
+    keep: { names: 'result.queueUrls.map(u, u.substring(u.lastIndexOf("/") + 1))' }
+  - id: oneSource
+    assert: size(steps.sources.names) == 1
+    message: ${params.deadLetters} takes the dead letters of ${size(steps.sources.names)} queues. This runbook needs exactly one.
+  - { id: queue, run: queue-state, with: { name: "${steps.sources.names[0]}" } }
+  - id: consumers
+    action: aws.call
+    with: { service: lambda, operation: ListEventSourceMappings, params: { eventSourceArn: "${steps.queue.arn}" } }
+    keep: { running: 'result.eventSourceMappings.filter(m, m.state == "Enabled").map(m, m.uuid)' }
+
+decide:
+  - id: well
+    when: steps.partner.up && steps.partner.messages == 0
+    finish: { outcome: no-action, message: "The partner answers again, and ${params.deadLetters} is empty." }
+  - id: ours                              # waiting would not mend a wrong URL, a refusal or our own network
+    when: >-
+      !steps.partner.up && (!steps.control.reachable.orValue(true)
+      || steps.partner.status >= 300 && steps.partner.status < 500 && !(steps.partner.status in [408, 429]))
+    finish:
+      outcome: handed-over
+      message: The fault seems to be ours (${steps.partner.says}). Look at the URL, credentials, DNS, NAT and egress rules.
+  - id: byHand
+    when: "!steps.partner.up && size(steps.consumers.running) == 0"
+    finish:
+      outcome: handed-over
+      message: >-
+        The partner is down (${steps.partner.says}), and no Lambda consumer of ${steps.sources.names[0]} runs. Stop other
+        consumers by hand. Messages expire after ${steps.queue.retentionHours} hours. Start this again once it is back.
+  - id: findingBack
+    when: run.mode == "diagnose" && steps.partner.up
+    finish:
+      outcome: done
+      message: >-
+        The partner answers, and ${params.deadLetters} holds ${steps.partner.messages} dead letters. It would send them
+        again, ${params.rate} a second. Look at the consumer's log: did they fail because of the partner?
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        The partner is down (${steps.partner.says}): ${steps.partner.messages} dead letters, and ${steps.queue.messages} messages
+        that expire after ${steps.queue.retentionHours} hours. It would stop the consumers of ${steps.sources.names[0]} until the
+        partner is back. Look at its status page, and at whether the queue also carries other work.
+
+act:
+  - id: buffer
+    when: "!steps.partner.up"
+    gate: >-
+      The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them
+      again without another question once it has answered for ${params.steady}?
+    steps:
+      - id: queues
+        foreach: { in: "[steps.queue.url, steps.partner.queueUrl]", as: url }
+        steps:
+          - id: retain
+            title: Keep messages for 14 days
+            action: aws.call
+            with:
+              service: sqs
+              operation: SetQueueAttributes
+              params: { queueUrl: "${url}", attributes: { MessageRetentionPeriod: "1209600" } }
+            undo: { none: A shorter retention would delete the older messages. }
+      - id: stop
+        title: Stop the consumers
+        run: queue-consumers-switch
+        with: { mappings: "${steps.consumers.running}", enabled: false }
+      - id: back
+        title: Wait for the partner
+        action: http.probe
+        with: { url: "${steps.partner.url}" }
+        keep: { ok: result.ok }
+        until: result.ok
+        every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
+        stable: ${params.steady}
+        within: 48h
+      - id: start
+        title: Start the consumers again
+        run: queue-consumers-switch
+        with: { mappings: "${steps.consumers.running}", enabled: true }
+  - id: redrive
+    run: queue-redrive                    # asks the second question
+    with: { name: "${params.deadLetters}", url: "${steps.partner.url}", rate: "${params.rate}", steady: "${params.steady}" }
+  - id: drained
+    finish:
+      outcome: done
+      message: >-
+        The partner answers, and ${params.deadLetters} is empty. Look for duplicates at the partner. The retention of
+        ${steps.sources.names[0]} was ${steps.queue.retentionHours} hours; set it back only once the backlog is gone.

@@ -1,0 +1,51 @@
+texts: ja
+title: クラッシュを繰り返す Pod の復旧
+summary: >-
+  Pod
+  がクラッシュする原因を切り分け、ログを保全します。新しいリリースが原因なら切り戻し、原因不明なら再起動します。
+  どちらも承認が必要です。メモリ不足と GitOps のリリースは専用のランブックに引き継ぎます。
+  ConfigMap・Secret・イメージの欠落、プローブの失敗、ノード障害は手作業で対応します。依存先の疎通確認は行いません。
+symptoms.1: CrashLoopBackOff
+symptoms.2: Pod が再起動を繰り返す
+symptoms.3: Pod が Ready にならない
+symptoms.4: コンテナが起動直後に終了する
+parameters.namespace: Namespace
+parameters.workload: Deployment/api など。Pod/NAME ならその Pod のワークロード
+parameters.recent: この時間内のリリースを原因の候補とする
+parameters.downtime: ロールアウト中の Pod 不足を許容する
+parameters.steady: 正常な状態を保つべき時間
+app.title: ワークロード、Pod、リリース履歴を確認
+well.message: >-
+  ${vars.name} にクラッシュしている Pod はありません。${steps.app.desired} 個中 ${steps.app.available}
+  個が利用可能です。
+proof.title: ログ、マニフェスト、イベントを保全
+memory.message: >-
+  ${vars.name} はメモリ不足です。終了コード ${vars.fault.exitCode}、上限
+  ${vars.fault.memoryLimitBytes / 1048576}Mi、リビジョン ${vars.release.revision}（${vars.release.at}
+  にデプロイ）。デプロイ直後なら release-rollback も検討してください。
+oneNode.message: ${vars.name} は ${steps.app.onlyNode} でだけ失敗しています。このノードを確認してください。
+gitOps.message: >-
+  ${vars.name} の新しいリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}、終了コード
+  ${vars.fault.exitCode}）。${steps.app.managedBy.tool} ${steps.app.managedBy.name} 経由での切り戻しが必要です。
+noStart.message: >-
+  ${vars.fault.pod} は起動できません: ${vars.fault.status} ${vars.fault.message}。再起動では直りません。
+  ConfigMap、Secret、イメージ、ボリューム、ノードの不足がないか、イベントを確認してください。
+killed.message: ${vars.fault.pod} は liveness または startup プローブの失敗で停止されています。タイムアウトと呼び出し先を確認してください。
+single.message: >-
+  ${vars.name} は終了コード ${vars.fault.exitCode}
+  で失敗しています。最後のログは「${steps.proof.lastLine}」です。 Deployment、StatefulSet、DaemonSet の Pod
+  ではありません。起動元を確認してください。
+findingRelease.message: >-
+  ${vars.name} の新しいリビジョン ${vars.release.revision} は ${vars.release.at}
+  のデプロイ以降失敗しています。${vars.fault.status}、終了コード
+  ${vars.fault.exitCode}、最後のログは「${steps.proof.lastLine}」です。実行するとリビジョン ${vars.release.previous}
+  に切り戻します。変更点を確認してください: ${vars.release.differences.join("; ")}
+finding.message: >-
+  ${vars.name} の Pod ${steps.app.desired} 個中 ${steps.app.failing}
+  個が失敗しており、直近のリリースでは説明できません。終了コード
+  ${vars.fault.exitCode}、最後のログは「${steps.proof.lastLine}」です。 実行すると再起動します。先に依存先と
+  ConfigMap の変更を確認してください。アラート: [${(steps.around.awsIssues + steps.around.alerts).join(", ")}]
+back.gate: ${vars.name} のリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}）。切り戻しますか？
+restart.gate: ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。全 Pod を再起動しますか？
+settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
+mended.message: ${vars.name} は正常です。切り戻した場合は、デプロイ元でもリリースを取り消してください。

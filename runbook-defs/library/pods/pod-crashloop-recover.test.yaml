@@ -1,0 +1,188 @@
+test: pod-crashloop-recover
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, workload: Pod/api-1, steady: 5s }
+  answers:
+    app:
+      { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+        fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    workload-fails/latest: { failing: 1 }
+    around/health: {}
+    around/alerts: {}
+    around/freeze: {}
+    crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
+    log: {}
+    manifest: { metadata: { uid: u1 } }
+    events: {}
+    workload-may-roll/current: { rolls: true, available: 3, kept: 3, needed: 2, release: { revision: 41 } }
+    seen: { observed: true }
+    ready: { done: true, available: 3 }
+
+cases:
+  - name: the alert names a pod
+    alert: { name: KubePodCrashLooping, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { workload: Pod/api-1 } } }
+
+  - name: diagnose blames the new release
+    mode: diagnose
+    expect:
+      outcome: done
+      message: "exit 1, last log line \"panic: no DATABASE_URL\". It would roll back to revision 40"
+      ran: []
+
+  - name: diagnose does not blame a release if older pods fail too
+    mode: diagnose
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, olderFailing: 1, release: { revision: 41, previous: 40,
+          at: now-20m }, fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: done, message: "It would restart them", ran: [] }
+
+  - name: a bad release is rolled back
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m,
+          previousImages: ["111122223333.dkr.ecr.eu-west-1.amazonaws.com/shop/api:1.7"] },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ecr: {}
+    people:
+      - { at: back, by: hanako, approve: true }
+    expect: { outcome: done, ran: [back/deployment], inputs: { back/deployment: { name: api, toRevision: 40 } } }
+
+  - name: an undo gives a Deployment its revision from before the run
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/deployment]
+      undone: [back/deployment]
+      inputs: { back/deployment/undo/deploymentUndo: { kind: Deployment, name: api, toRevision: 41 } }
+
+  - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
+    answers:
+      app:
+        { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+      seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/unblock, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/statefulSet, settle/unblock.0/delete]
+      undone: [back/statefulSet]
+      inputs: { back/statefulSet/undo/statefulSetUndo: { kind: StatefulSet, name: api, toRevision: 41 } }
+
+  - name: an undo gives a DaemonSet its revision from before the run
+    answers:
+      app:
+        { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      ready: { error: denied }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [back/daemonSet]
+      undone: [back/daemonSet]
+      inputs: { back/daemonSet/undo/daemonSetUndo: { kind: DaemonSet, name: api, toRevision: 41 } }
+
+  - name: a Deployment without a new release is restarted
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    people:
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [restart/deployment] }
+
+  - name: a StatefulSet without a new release is restarted
+    answers:
+      app:
+        { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    people:
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [restart/statefulSet] }
+
+  - name: a DaemonSet without a new release is restarted
+    answers:
+      app:
+        { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    people:
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [restart/daemonSet] }
+
+  - name: a rollout that stops too many pods is refused
+    answers:
+      workload-may-roll/current: { rolls: true, available: 2, kept: 0, needed: 2, release: { revision: 41 } }
+    people:
+      - { at: back, by: hanako, approve: true }
+      - { at: back, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: the pods recover while people think
+    answers:
+      workload-fails/latest: [{ failing: 1 }, { failing: 0 }]
+    people:
+      - { at: back, by: hanako, approve: true }
+    expect: { outcome: no-action, message: "fails any more", ran: [] }
+
+  - name: nothing crashes
+    answers:
+      app: { workload: Deployment/api, available: 3, desired: 3 }
+    expect: { outcome: no-action, message: "3 of 3", ran: [] }
+
+  - name: lack of memory goes to its runbook
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
+    expect: { outcome: handed-over, message: "exit 137, limit 256Mi", ran: [] }
+
+  - name: a fault of one node is left to a person
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, onlyNode: n1, release: { revision: 41, previous: 40,
+          at: now-20m }, fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: handed-over, message: "only on n1", ran: [] }
+
+  - name: a release by Argo CD goes to release-rollback
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
+          release: { revision: 41, previous: 40, at: now-20m },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: handed-over, message: "through argocd shop", ran: [] }
+
+  - name: a missing Secret is left to a person
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CreateContainerConfigError, message: secret db not found } }
+    expect: { outcome: handed-over, message: "secret db not found", ran: [] }
+
+  - name: a failing probe is left to a person
+    answers:
+      app:
+        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      events: { events: [{ message: Container api failed liveness probe }] }
+    expect: { outcome: handed-over, message: "probe kills api-1", ran: [] }
+
+  - name: a single pod is left to a person
+    answers:
+      app:
+        { workload: Pod/api, desired: 3, failing: 1, release: { revision: 0 },
+          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+    expect: { outcome: handed-over, message: "belongs to no Deployment", ran: [] }

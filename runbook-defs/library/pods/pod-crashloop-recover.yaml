@@ -1,0 +1,142 @@
+runbook: pod-crashloop-recover
+title: Recover pods that keep crashing
+category: pods
+owner: "@platform-sre"
+summary: >-
+  Finds out why the pods of a workload crash, and seals their logs. If a new release is the cause it
+  rolls back; if nothing explains it, it restarts the pods. A person approves either. Lack of memory
+  and releases by GitOps go to their own runbooks. A missing ConfigMap, Secret or image, a failing
+  probe and a bad node are left to a person. It does not probe what the workload depends on.
+symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
+target: cluster
+max-duration: 45m
+premise:
+  - workload-fails: { namespace: "${params.namespace}", workload: "${params.workload}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload:
+    type: string
+    pattern: (Deployment|StatefulSet|DaemonSet|Pod)/[-a-z0-9.]+
+    description: Such as Deployment/api, or Pod/NAME for the workload of that pod
+  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A release within this time is suspected }
+  downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
+  steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long it must stay healthy }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["KubePodCrashLooping", "KubePodNotReady", "KubeContainerWaiting"]
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", workload: "Pod/${alert.labels.pod}" }
+    start: propose
+  - source: alertmanager
+    when: alert.name == "KubeStatefulSetReplicasMismatch"
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", workload: "StatefulSet/${alert.labels.statefulset}" }
+    start: propose
+
+preflight:
+  - id: app
+    title: Read the workload, its pods and its releases
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release }
+  - id: well
+    when: steps.app.failing == 0 && steps.app.lastRestart + duration("10m") < now
+    finish:
+      outcome: no-action
+      message: No pod of ${vars.name} crashes; ${steps.app.available} of ${steps.app.desired} are available.
+  - id: proof
+    title: Seal logs, manifest and events
+    run: workload-evidence
+    with: { namespace: "${params.namespace}", pod: "${vars.fault.pod}", container: "${vars.fault.container}" }
+  - { id: around, run: preflight }
+
+decide:
+  - set:                                  # the release is new, and no pod of an earlier one fails
+      badRelease: vars.release.previous > 0 && vars.release.at + params.recent > now && steps.app.olderFailing == 0
+  - id: memory
+    when: vars.fault.ended == "OOMKilled"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.name} runs out of memory: exit ${vars.fault.exitCode}, limit ${vars.fault.memoryLimitBytes / 1048576}Mi,
+        revision ${vars.release.revision} deployed at ${vars.release.at}. If that is new, consider release-rollback.
+      next: pod-oom-eviction-recover
+      with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+  - id: oneNode
+    when: steps.app.onlyNode != ""
+    finish: { outcome: handed-over, message: "${vars.name} fails only on ${steps.app.onlyNode}. Look at that node." }
+  - id: gitOps                            # the tool would bring the release back at once
+    when: vars.badRelease && steps.app.managedBy.tool in ["argocd", "flux", "controller"]
+    finish:
+      outcome: handed-over
+      message: >-
+        The new revision ${vars.release.revision} of ${vars.name} fails: ${vars.fault.status}, exit ${vars.fault.exitCode}.
+        It has to be rolled back through ${steps.app.managedBy.tool} ${steps.app.managedBy.name}.
+      next: release-rollback
+      with: { namespace: "${params.namespace}", workload: "${vars.name}", recent: "${params.recent}" }
+  - id: noStart
+    when: vars.fault.status == "Pending" || !vars.badRelease && vars.fault.status.matches("Creat|Image|Initializing")
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.fault.pod} cannot start: ${vars.fault.status} ${vars.fault.message}. A restart would not help.
+        Look at its events for a missing ConfigMap, Secret, image, volume or node.
+  - id: killed
+    when: "!vars.badRelease && steps.proof.killedByProbe"
+    finish:
+      outcome: handed-over
+      message: A liveness or startup probe kills ${vars.fault.pod}. Look at its timeout, and at what it calls.
+  - id: single
+    when: vars.name.startsWith("Pod/")
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.name} fails with exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}".
+        It belongs to no Deployment, StatefulSet or DaemonSet. Look at what started it.
+  - id: checks
+    when: vars.badRelease
+    run: release-checks
+    with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
+  - id: findingRelease
+    when: run.mode == "diagnose" && vars.badRelease
+    finish:
+      outcome: done
+      message: >-
+        The new revision ${vars.release.revision} of ${vars.name} fails since the deployment at ${vars.release.at}:
+        ${vars.fault.status}, exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}". It would roll back to
+        revision ${vars.release.previous}. Look at what changed: ${vars.release.differences.join("; ")}
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.app.failing} of ${steps.app.desired} pods of ${vars.name} fail, and no new release explains it:
+        exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}". It would restart them. Look first at what
+        they depend on, and at changed ConfigMaps. Alerts: [${(steps.around.awsIssues + steps.around.alerts).join(", ")}]
+
+act:
+  - lock: workload/${params.namespace}/${vars.name}
+    steps:
+      - guards:
+          - workload-may-roll:
+              { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
+                downtime: "${params.downtime}" }
+        steps:
+          - id: back
+            when: vars.badRelease
+            gate: Revision ${vars.release.revision} of ${vars.name} fails (${vars.fault.status}). Roll it back?
+            run: workload-roll-back
+            with:
+              { namespace: "${params.namespace}", workload: "${vars.name}",
+                from: "${vars.release.revision}", to: "${vars.release.previous}" }
+          - id: restart
+            when: "!vars.badRelease"
+            gate: ${vars.name} fails with exit ${vars.fault.exitCode}, and no new release explains it. Restart all its pods?
+            run: workload-restart
+            with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+      - id: settle
+        title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
+        run: workload-settle
+        with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
+  - id: mended
+    finish: { outcome: done, message: "${vars.name} is healthy. If it was rolled back, revert the release at its source too." }

@@ -1,0 +1,42 @@
+texts: ja
+title: メモリ不足や Eviction が起きた Pod の復旧
+summary: >-
+  コンテナがメモリ上限で強制終了される場合、承認後に上限を 1.5 倍にし、Pod
+  を入れ替えます。新しい上限は残り、 Argo CD の自動同期は Git
+  に反映するまで停止したままにします。Eviction の場合は、承認後に終了済みの Pod を削除します。
+  逼迫が続くノード、メモリリーク、オートスケーラーの上限、Flux や Operator
+  管理のワークロードは手作業で対応します。
+symptoms.1: OOMKilled
+symptoms.2: 終了コード 137
+symptoms.3: Pod が Evicted になる
+symptoms.4: ノードのメモリやディスクの逼迫
+parameters.namespace: Namespace。Node/NAME では不要
+parameters.workload: Deployment/api や Pod/NAME。Node/NAME ならそのノードで Evicted になったワークロード
+parameters.percent: 現在の上限に対する新しい上限の割合（%）
+parameters.downtime: ロールアウト中の Pod 不足を許容する
+parameters.argoNamespace: Argo CD の Namespace
+parameters.steady: 正常な状態を保つべき時間
+find.title: ワークロード、Pod、リリース履歴を確認
+nothing.message: ${params.workload} は存在しないか、Evicted の Pod がありません。kubectl describe で確認してください。
+readable.message: >-
+  ${params.workload} を読み取れません: ${failure.find}。
+other.message: ${vars.app.workload} の直近の異常は、Eviction でも 1 時間以内の OOMKilled でもありません。
+proof.title: ログ、マニフェスト、イベントを保全
+byHand.message: >-
+  ${vars.fault.pod} のコンテナ ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}、上限 ${vars.oldMi}Mi（0
+  は上限なし。その場合はノード ${vars.fault.node}
+  を確認）。リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中、Flux
+  や Operator の管理下では Tasuki は変更しません。${vars.owner.name}
+usual.title: 過去 1 週間のメモリ使用量を確認
+finding.message: >-
+  ${vars.app.workload} のコンテナ ${vars.fault.container} はメモリ上限 ${vars.oldMi}Mi
+  で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、使用量の p99 は
+  ${steps.usual.mi.orValue("?")}Mi、最後のリリースは ${vars.app.release.at} です。実行すると上限を ${vars.newMi}Mi
+  に上げます。メモリのグラフを確認してください。増え続けていればリークで、これは一次対応にすぎません。
+raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？
+pause.title: Argo CD の自動同期を停止
+settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
+raised.message: >-
+  ${vars.app.workload} は ${vars.newMi}Mi
+  で正常です。次のデプロイで戻らないよう、マニフェストに反映してください。 Argo CD
+  の自動同期を停止した場合は、その後に再開してください。

@@ -1,0 +1,188 @@
+test: pod-oom-eviction-recover
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, workload: Deployment/api, steady: 5s }
+  answers:
+    find:
+      { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+        release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
+        memoryLimitBytes: 268435456 } }
+    workload-fails/latest: { failing: 1 }
+    usual: { found: true, value: 250.4 }
+    memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 8589934592 }] }
+    memory-fits/pods: {}
+    node: {}
+    crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
+    log: {}
+    manifest: { metadata: { uid: u1 } }
+    events: {}
+    workload-may-roll/current: { rolls: true, available: 3, kept: 3, needed: 2, release: { revision: 41 } }
+    seen: { observed: true }
+    ready: { done: true, available: 3 }
+
+cases:
+  - name: the alert names a node
+    alert: { name: KubeNodeEviction, labels: { cluster: prod-a, node: n1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { workload: Node/n1 } } }
+
+  - name: diagnose needs no Prometheus
+    mode: diagnose
+    answers:
+      usual: { error: invalid }
+    expect: { outcome: done, message: "memory limit 256Mi: exit 137", ran: [] }
+
+  - name: Argo CD is paused, and a request that equals the limit grows with it
+    answers:
+      find:
+        { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          managedBy: { tool: argocd, name: shop }, release: { revision: 41 },
+          fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryRequestBytes: 268435456,
+          memoryLimitBytes: 268435456 } }
+    people:
+      - { at: raise, by: hanako, approve: true }
+    expect:
+      outcome: done
+      ran: [pause, memory/deployment]
+      inputs: { memory/deployment: { container: api, memoryLimit: 384Mi, memoryRequest: 384Mi } }
+
+  - name: an undo gives a Deployment its revision from before the run
+    answers:
+      find:
+        { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
+          memoryLimitBytes: 268435456 } }
+      ready: { error: denied }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [memory/deployment]
+      undone: [memory/deployment]
+      inputs: { memory/deployment/undo/deploymentUndo: { kind: Deployment, name: api, toRevision: 41 } }
+
+  - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
+    answers:
+      find:
+        { workload: StatefulSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
+          memoryLimitBytes: 268435456 } }
+      ready: { error: denied }
+      seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: settle/unblock, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [memory/statefulSet, settle/unblock.0/delete]
+      undone: [memory/statefulSet]
+      inputs: { memory/statefulSet/undo/statefulSetUndo: { kind: StatefulSet, name: api, toRevision: 41 } }
+
+  - name: an undo gives a DaemonSet its revision from before the run
+    answers:
+      find:
+        { workload: DaemonSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
+          memoryLimitBytes: 268435456 } }
+      ready: { error: denied }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [memory/daemonSet]
+      undone: [memory/daemonSet]
+      inputs: { memory/daemonSet/undo/daemonSetUndo: { kind: DaemonSet, name: api, toRevision: 41 } }
+
+  - name: a refused change lets Argo CD sync again
+    answers:
+      find:
+        { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          managedBy: { tool: argocd, name: shop }, release: { revision: 41 },
+          fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
+      memory/deployment: { error: denied }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: memory/deployment, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, ran: [pause], undone: [pause] }
+
+  - name: a limit that no node can give is refused
+    answers:
+      memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 536870912 }] }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: requests that fill the cluster are refused
+    answers:
+      find:
+        { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
+          memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
+      memory-fits/pods: { items: [{ memoryRequestBytes: 7500000000 }] }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: a paused workload is refused
+    answers:
+      workload-may-roll/current: { rolls: false, release: { revision: 41 } }
+    people:
+      - { at: raise, by: hanako, approve: true }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: the pods recover while people think
+    answers:
+      workload-fails/latest: [{ failing: 1 }, { failing: 0 }]
+    people:
+      - { at: raise, by: hanako, approve: true }
+    expect: { outcome: no-action, message: "fails any more", ran: [] }
+
+  - name: a workload of Flux is left to a person
+    answers:
+      find:
+        { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
+          managedBy: { tool: flux }, release: { revision: 41 },
+          fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
+    expect: { outcome: handed-over, message: "at their source", ran: [] }
+
+  - name: a node has evicted nothing
+    answers:
+      find: { error: not-found }
+    expect: { outcome: no-action, message: "no evicted pod", ran: [] }
+
+  - name: a crash has another cause
+    answers:
+      find: { fault: { ended: Error } }
+    expect: { outcome: no-action, message: "no memory kill", ran: [] }
+
+  - name: diagnose explains an eviction
+    mode: diagnose
+    answers:
+      find:
+        { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
+          status: Evicted } }
+    expect: { outcome: done, message: "The pressure is over", ran: [] }
+
+  - name: evicted pods are deleted
+    answers:
+      find:
+        { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
+          status: Evicted } }
+      workload-fails/latest: { evicted: 2 }
+      prune: { count: 2 }
+    people:
+      - { at: evicted/prune, by: hanako, approve: true }
+    expect: { outcome: done, ran: [evicted/prune], inputs: { evicted/prune: { selector: app=api } } }
+
+  - name: a node under pressure is left to a person
+    answers:
+      find:
+        { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
+          status: Evicted } }
+      node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
+    expect: { outcome: handed-over, message: "n1 still has DiskPressure", ran: [] }

@@ -1,0 +1,134 @@
+runbook: pod-oom-eviction-recover
+title: Recover pods that run out of memory or are evicted
+category: pods
+owner: "@platform-sre"
+summary: >-
+  If a container is killed at its memory limit, raises the limit by half once a person agrees, which
+  replaces the pods. The new limit stays, and Argo CD's auto-sync stays paused until you have put the
+  limit into Git. If pods were evicted, asks to delete the ended ones. A node that is still under
+  pressure, a leak, autoscaler bounds, and workloads of Flux or an operator are left to a person.
+symptoms: [OOMKilled, exit code 137, pods are evicted, node has memory or disk pressure]
+target: cluster
+max-duration: 1h
+premise:
+  - workload-fails: { namespace: "${params.namespace}", workload: "${params.workload}", quiet: 1h, evictions: true }
+parameters:
+  namespace: { type: string, default: "", max: 63, description: Its namespace; not needed for Node/NAME }
+  workload:
+    type: string
+    pattern: (Deployment|StatefulSet|DaemonSet|Pod|Node)/[-a-z0-9.]+
+    description: Such as Deployment/api or Pod/NAME; Node/NAME for a workload evicted from that node
+  percent: { type: int, default: 150, min: 110, max: 200, description: The new limit in percent of the present one }
+  downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
+  argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
+  steady: { type: duration, default: 30m, min: 5s, max: 1h, description: How long it must stay healthy }
+triggers:                                 # KubePodCrashLooping does not say why; pod-crashloop-recover hands over
+  - source: alertmanager
+    when: alert.name == "KubernetesContainerOomKiller"
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", workload: "Pod/${alert.labels.pod}" }
+    start: propose
+  - source: alertmanager
+    when: alert.name in ["KubeNodeEviction", "KubeNodePressure"] && alert.labels.node != ""
+    target: ${alert.labels.cluster}
+    with: { workload: "Node/${alert.labels.node}" }
+    start: propose
+
+preflight:
+  - id: find
+    title: Read the workload, its pods and its releases
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    on-failure: continue
+  - id: nothing
+    when: failure.find == "not-found"
+    finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Look at kubectl describe." }
+  - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read: ${failure.find}." }
+  - set: { app: steps.find.value(), fault: steps.find.value().fault, owner: steps.find.value().managedBy }
+  - id: other
+    when: vars.fault.status != "Evicted" && (vars.fault.ended != "OOMKilled" || vars.app.lastRestart + duration("1h") < now)
+    finish:
+      outcome: no-action
+      message: The last trouble of ${vars.app.workload} is no eviction, and no memory kill of the last hour.
+  - id: proof
+    title: Seal logs, manifest and events
+    run: workload-evidence
+    with: { namespace: "${vars.app.namespace}", pod: "${vars.fault.pod}" }
+
+decide:
+  - set: { oldMi: vars.fault.memoryLimitBytes / 1048576, newMi: vars.fault.memoryLimitBytes * params.percent / 100 / 1048576 }
+  - set: { guaranteed: vars.fault.memoryRequestBytes == vars.fault.memoryLimitBytes }   # then the request grows too
+  - id: byHand
+    when: >-
+      vars.app.workload.startsWith("Pod/") || vars.fault.status != "Evicted"
+      && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0 || vars.owner.tool in ["flux", "controller"])
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}, limit ${vars.oldMi}Mi
+        (0: none, so look at the node ${vars.fault.node}). Set its resources at their source: Tasuki does not for a
+        single pod, an init container, an unfinished rollout, Flux or an operator. ${vars.owner.name}
+
+act:
+  - id: evicted
+    when: vars.fault.status == "Evicted"
+    run: workload-clear-evicted           # ends the run
+    with:
+      { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", selector: "${vars.app.selector}",
+        node: "${vars.fault.node}", why: "${vars.fault.message}" }
+  - id: usual
+    title: How much memory did it use this week?
+    action: prometheus.query
+    with:
+      query: max(quantile_over_time(0.99, container_memory_working_set_bytes[7d])) / 1048576
+      labels: { namespace: "${vars.app.namespace}", container: "${vars.fault.container}", pod: "${vars.fault.pod}" }
+    keep: { mi: 'result.found ? string(int(result.value)) : "?"' }
+    on-failure: continue
+    timeout: 30s
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi:
+        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use ${steps.usual.mi.orValue("?")}Mi, last release at
+        ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Look at the memory graph: if it
+        only rises, that is a leak, and this only buys time.
+  - lock: workload/${vars.app.namespace}/${vars.app.workload}
+    steps:
+      - id: raise
+        gate: ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
+        guards:
+          - memory-fits:
+              limitMi: ${vars.newMi}
+              moreMi: "${vars.guaranteed ? vars.app.desired * vars.fault.memoryLimitBytes * (params.percent - 100) / 100 / 1048576 : 0}"
+          - workload-may-roll:
+              { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}",
+                revision: "${vars.app.release.revision}", downtime: "${params.downtime}" }
+        steps:
+          - id: pause
+            title: Pause Argo CD's auto-sync
+            when: vars.owner.tool == "argocd"
+            action: argocd.pause-autosync
+            with:
+              application: ${vars.owner.name}
+              namespace: '${vars.owner.namespace != "" ? vars.owner.namespace : params.argoNamespace}'
+          - id: memory
+            run: workload-set-memory
+            with:
+              namespace: ${vars.app.namespace}
+              workload: ${vars.app.workload}
+              container: ${vars.fault.container}
+              limit: ${vars.newMi}Mi
+              request: '${vars.guaranteed ? string(vars.newMi) + "Mi" : ""}'
+              from: ${vars.app.release.revision}
+      - id: settle
+        title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
+        run: workload-settle
+        with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", steady: "${params.steady}" }
+  - id: raised
+    finish:
+      outcome: done
+      message: >-
+        ${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment
+        takes it back. If Argo CD's auto-sync was paused, switch it on after that.

@@ -1,0 +1,46 @@
+texts: ja
+title: 侵害が疑われる Pod の隔離
+summary: >-
+  マニフェストとログを保全し（evidence.folder が必要）、承認後に Pod の全ラベルを外して全拒否の
+  NetworkPolicy を適用し、検知された Pod のノードを cordon します。この状態は残り、Pod
+  は調査用に動かし続けます。 Deployment は同じイメージで代わりの Pod を起動しますが、StatefulSet
+  は起動できません。
+  メモリの取得、遮断の実効性の確認、認証情報の失効、ノードの隔離、イメージの禁止、Pod
+  の削除は手作業で対応します。
+symptoms.1: コンテナ内でシェルが起動された
+symptoms.2: Pod で暗号資産のマイニング
+symptoms.3: リバースシェル
+symptoms.4: コンテナエスケープ
+symptoms.5: Pod の侵害
+parameters.namespace: Namespace
+parameters.pod: 検知された Pod
+parameters.scope: この Pod だけか、同じ Namespace でこの属性が共通する全 Pod か
+parameters.escaped: ノードへの到達が検知されている
+parameters.pager: tasuki.yml にあるページャーのサービス。空なら呼び出さない
+reach.title: 影響範囲を確認
+peers.title: 同じ範囲の Pod を確認
+hunt.title: 同じイメージの稼働場所を確認
+notSystem.message: ${params.namespace} の Pod はクラスターの動作に必要です。代わりにノード ${steps.pod.nodeName} を手作業で隔離してください。
+few.message: ${size(vars.pods)} 個の Pod が該当しますが、1 回の上限は 20 個です。scope を絞ってください。
+finding.message: >-
+  ${steps.pod.nodeName} 上の ${params.pod} は Secret [${steps.reach.secrets}] とロール [${steps.reach.roles}]
+  を持っています。同じイメージは Namespace [${steps.hunt.places.orValue("?")}] で稼働中です。隔離の抜け道:
+  [${vars.gaps}]。実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon
+  します。管理者の kubectl exec でないか、監査ログを確認してください。
+proof.title: ログ、マニフェスト、イベントを保全
+sealed.evidence: 隔離前の ${params.pod}
+contain.gate: >-
+  ${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道:
+  [${vars.gaps}]。管理者の作業だった場合は却下してください。
+cordon.title: ノードへの新しい Pod の配置を停止
+quarantine.title: Pod を隔離
+held.title: Pod に隔離ラベルが付いたことを確認
+open.message: >-
+  Pod を隔離しましたが、封じ込めは未完了です: ${vars.gaps}。${steps.pod.nodeName}
+  を隔離するか、該当ポリシーの対象を絞ってください。その後 Secret [${steps.reach.secrets}]
+  をローテーションし、ロール [${steps.reach.roles}] を封じ込めてください。
+contained.message: >-
+  Pod に ${steps.quarantine.policy} を適用し、${steps.pod.nodeName} を cordon
+  しました。確立済みの接続は残ることがあるため、通信の停止を確認してください。 Secret
+  [${steps.reach.secrets}] のローテーション、ロール [${steps.reach.roles}]
+  の封じ込め（compromised-identity-contain）、安全なイメージのリリースが必要です。

@@ -1,0 +1,95 @@
+test: compromised-workload-quarantine
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, pod: api-1 }
+  answers:
+    pod: { uid: 0b7a4f9e-6a0e, nodeName: n1, serviceAccount: api, owner: ReplicaSet/api, images: [api] }
+    pod-not-quarantined/suspect: {}
+    spec:
+      spec:
+        volumes: [{ secret: { secretName: tls } }]
+        containers: [{ env: [{ name: A }, { valueFrom: { secretKeyRef: { name: db } } }] }]
+    policies: { items: [{ metadata: { name: deny-all }, spec: { podSelector: {} } }] }
+    irsa: {}
+    podIdentity: { error: denied }
+    roles: { items: [{ role: Role/edit, subjects: [ServiceAccount/shop/api] }, { role: Role/other }] }
+    clusterRoles: {}
+    peers:
+      items:
+        - { name: api-1, ready: true, phase: Running, owner: ReplicaSet/api, images: [api] }
+        - { name: api-2, ready: true, phase: Running, owner: ReplicaSet/api, images: [api] }
+        - { name: web-1, ready: true, phase: Running, owner: ReplicaSet/web, images: [web] }
+    hunt: { items: [{ namespace: shop, images: [api] }, { namespace: blog, images: [web] }] }
+    quarantine: { policy: tasuki-quarantine-pod-0b7a4f9e }
+    held: { items: [{ name: api-1 }, { name: api-2 }] }
+    crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
+    log: {}
+    manifest: { metadata: { uid: u1 } }
+    events: {}
+
+cases:
+  - name: GuardDuty reports an escape
+    alert: { source: guardduty, name: "PrivilegeEscalation:Runtime/RuncContainerEscape", cluster: prod-a,
+      labels: { namespace: shop, pod: api-1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { pod: api-1, escaped: true } } }
+
+  - name: Falco reports a shell
+    alert: { source: falco, name: Terminal shell in container, cluster: prod-a, labels: { namespace: shop, pod: api-1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { pod: api-1, escaped: false } } }
+
+  - name: diagnose says what the pod can reach
+    mode: diagnose
+    expect:
+      outcome: done
+      message: "Secrets [db, tls] and roles [?, Role/edit]. Its images run in the namespaces [shop]"
+      ran: []
+
+  - name: all pods of the image are quarantined, and people are paged
+    params: { scope: image, pager: csirt }
+    people:
+      - { at: contain, by: hanako, approve: true }
+    expect:
+      outcome: done
+      ran: [cordon, quarantine, tell/say, tell/page]
+      inputs: { quarantine: { pods: [api-1, api-2], incident: pod-0b7a4f9e } }
+
+  - name: a pod with ways around the policy is not called contained
+    answers:
+      spec: { spec: { hostNetwork: true, containers: [{ securityContext: { privileged: true } }] } }
+      policies: { items: [{ metadata: { name: dns }, spec: { podSelector: {}, egress: [{}] } }] }
+    people:
+      - { at: contain, by: hanako, approve: true }
+    expect:
+      outcome: handed-over
+      message: "NOT contained: hostNetwork, privileged, NetworkPolicy/dns"
+      inputs: { quarantine: { pods: [api-1] } }
+
+  - name: an undo releases the pods only on a further order
+    answers:
+      held: { error: denied }
+    people:
+      - { at: contain, by: hanako, approve: true }
+      - { at: held, by: taro, choose: undo, reason: it did not help }
+      - { at: quarantine/undo, by: taro, choose: retry }
+    expect:
+      outcome: failed
+      undone: [quarantine, cordon]
+      inputs: { quarantine/undo: { pods: [api-1] }, cordon/undo: { node: n1 } }
+
+  - name: nothing is changed without evidence
+    answers:
+      sealed: { error: denied }
+    people:
+      - { at: sealed, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, ran: [], asked: [] }
+
+  - name: a system namespace is refused
+    params: { namespace: kube-system }
+    expect: { outcome: refused, message: "The cluster depends", ran: [] }
+
+  - name: another run quarantines the pod while people think
+    answers:
+      pod-not-quarantined/suspect: [{}, { labels: { tasuki.dev/quarantine: INC-1 } }]
+    people:
+      - { at: contain, by: hanako, approve: true }
+    expect: { outcome: no-action, message: "in quarantine already", ran: [] }

@@ -1,0 +1,147 @@
+runbook: compromised-workload-quarantine
+title: Quarantine pods that may be compromised
+category: security
+owner: "@csirt"
+summary: >-
+  Seals manifests and logs (it needs evidence.folder), then, once a person agrees, takes all labels
+  off the pods, puts them under a NetworkPolicy that allows nothing, and cordons the reported pod's
+  node. All of that stays, and the pods keep running for forensics. A Deployment starts new pods from
+  the same image; a StatefulSet cannot. Left to a person: capturing memory, testing that the network
+  enforces the policy, revoking credentials, isolating the node, blocking the image, deleting the pods.
+symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
+target: cluster
+max-duration: 8h
+lock: quarantine/${params.namespace}/${params.pod}
+premise:
+  - pod-not-quarantined: { namespace: "${params.namespace}", pod: "${params.pod}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  pod: { type: name, description: The pod that was reported }
+  scope:
+    type: string
+    default: pod
+    choices: [pod, owner, service-account, image]
+    description: Only this pod, or all in its namespace that share this with it
+  escaped: { type: bool, default: false, description: The finding says that the node was reached }
+  pager: { type: string, default: "", max: 63, description: The pager's service in tasuki.yml; empty pages nobody }
+triggers:
+  - source: guardduty
+    when: alert.name.matches(":(Runtime|Kubernetes|EKS)/") && alert.labels.pod != ""
+    target: ${alert.cluster}
+    with:
+      namespace: ${alert.labels.namespace}
+      pod: ${alert.labels.pod}
+      escaped: ${alert.name.startsWith("PrivilegeEscalation:Runtime/")}
+    start: propose
+  - source: falco
+    when: >-
+      alert.labels.pod != "" && alert.name in ["Terminal shell in container", "Drop and execute new binary in container",
+      "Redirect STDOUT/STDIN to Network Connection in Container", "Contact K8S API Server From Container",
+      "Fileless execution via memfd_create", "Detect release_agent File Container Escapes"]
+    target: ${alert.cluster}
+    with: { namespace: "${alert.labels.namespace}", pod: "${alert.labels.pod}", escaped: '${alert.name.contains("Escape")}' }
+    start: propose
+
+preflight:
+  - { id: pod, action: kubernetes.get, with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
+  - id: reach
+    title: What can an intruder reach from it?
+    run: pod-exposure
+    with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}" }
+  - id: peers
+    title: Which pods belong with it?
+    action: kubernetes.list
+    with: { kind: Pod, namespace: "${params.namespace}", selector: "!tasuki.dev/quarantine", limit: 5000 }
+    keep:
+      serving: result.items.filter(p, p.ready && p.owner != "" && p.owner == steps.pod.owner).map(p, p.name)
+      chosen: >-
+        result.items.filter(p, p.phase == "Running" && (params.scope == "owner" && p.owner != "" && p.owner == steps.pod.owner
+        || params.scope == "service-account" && p.serviceAccount == steps.pod.serviceAccount
+        || params.scope == "image" && p.images == steps.pod.images)).map(p, p.name)
+  - id: hunt
+    title: Where else do its images run?
+    action: kubernetes.list
+    with: { kind: Pod, fields: status.phase=Running, limit: 5000 }
+    keep: { places: 'distinct(result.items.filter(p, p.images == steps.pod.images).map(p, p.namespace)).join(", ")' }
+    on-failure: continue
+    timeout: 30s
+
+decide:
+  - set:
+      pods: distinct([params.pod] + steps.peers.chosen)
+      gaps: '(steps.reach.gaps + (params.escaped ? ["escaped"] : [])).join(", ")'
+      label: '"pod-" + steps.pod.uid.split("-")[0]'
+  - set: { left: "size(steps.peers.serving.filter(name, !(name in vars.pods)))" }
+  - id: notSystem
+    assert: '!params.namespace.matches("^(kube-.*|tasuki|istio-system|linkerd|karpenter|amazon-guardduty|falco)$")'
+    message: The cluster depends on the pods of ${params.namespace}. Isolate the node ${steps.pod.nodeName} by hand instead.
+  - id: few
+    assert: size(vars.pods) <= 20
+    message: ${size(vars.pods)} pods match, and one run takes at most 20. Choose a narrower scope.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.pod} on ${steps.pod.nodeName} holds the Secrets [${steps.reach.secrets}] and roles [${steps.reach.roles}].
+        Its images run in the namespaces [${steps.hunt.places.orValue("?")}]. Ways around a quarantine: [${vars.gaps}].
+        It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready, and cordon the node.
+        Look at the audit log: was this an administrator's kubectl exec?
+
+protect:
+  - id: each
+    foreach: { in: vars.pods, as: name, at-most: 5, max: 20 }
+    steps:
+      - id: proof
+        title: Seal logs, manifest and events
+        run: workload-evidence
+        with: { namespace: "${params.namespace}", pod: "${name}" }
+  - id: sealed                            # unlike the logs, this must succeed
+    evidence: ${params.pod} before its quarantine
+    action: kubernetes.get
+    with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" }
+
+act:
+  - id: contain
+    gate: >-
+      Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: [${vars.gaps}].
+      Deny if this was an administrator's work.
+    steps:
+      - id: cordon                        # first, so that no replacement starts beside the intruder
+        title: No new pods on its node
+        when: steps.pod.nodeName != ""
+        action: kubernetes.cordon
+        with: { node: "${steps.pod.nodeName}" }
+      - id: quarantine                    # an undo releases the pods only on a person's further order
+        title: Cut the pods off
+        action: kubernetes.quarantine
+        with: { namespace: "${params.namespace}", pods: "${vars.pods}", incident: "${vars.label}" }
+
+verify:
+  - id: held
+    title: The pods are marked as quarantined
+    action: kubernetes.list
+    with: { kind: Pod, namespace: "${params.namespace}", selector: "tasuki.dev/quarantine=${vars.label}" }
+    until: vars.pods.all(name, name in steps.quarantine.gone || result.items.exists(p, p.name == name))
+    every: 5s
+    within: 2m
+  - id: tell
+    run: say-and-page
+    with:
+      text: ${params.namespace}/${params.pod} is in quarantine. Its credentials are still valid. See ${run.id}.
+      ja: ${params.namespace}/${params.pod} を隔離しました。認証情報はまだ有効です。${run.id} を確認してください。
+      pager: ${params.pager}
+  - id: open
+    when: vars.gaps != ""
+    finish:
+      outcome: handed-over
+      message: >-
+        The pods are in quarantine but NOT contained: ${vars.gaps}. Isolate ${steps.pod.nodeName}, or narrow those
+        policies. Then rotate the Secrets [${steps.reach.secrets}] and contain the roles [${steps.reach.roles}].
+  - id: contained
+    finish:
+      outcome: done
+      message: >-
+        The pods are under ${steps.quarantine.policy}, and ${steps.pod.nodeName} is cordoned. Check that their traffic has
+        stopped: open connections may go on. Rotate the Secrets [${steps.reach.secrets}], contain the roles
+        [${steps.reach.roles}] (compromised-identity-contain), and release a clean image.

@@ -1,0 +1,38 @@
+texts: ja
+title: 障害のある宛先からのメッシュトラフィックの切り替え
+summary: >-
+  Service の VirtualService または HTTPRoute
+  を確認し、承認後、同じルールの正常な宛先にトラフィックを移します。 Ready な Pod
+  がない宛先からは一度に、指定した宛先からは 10、50、100 % と段階的に移します。重みは残り、Argo CD
+  の自動同期は停止したままです。
+  設定が古いプロキシの再起動もできます。ルート、フィルター、ポリシー、メッシュのリビジョンのその他の変更は手作業で対応します。
+symptoms.1: 503 no healthy upstream
+symptoms.2: カナリアがエラーを返す
+symptoms.3: Istio や Linkerd の 5xx
+symptoms.4: プロキシの設定が同期されない
+parameters.namespace: Namespace
+parameters.service: リクエストが失敗している Service
+parameters.from: 障害のある宛先。空なら Ready な Pod がない宛先
+parameters.restart: 切り替えの代わりに再起動する Deployment
+parameters.argoNamespace: Argo CD の Namespace
+parameters.hold: 各段階の後に様子を見る時間
+parameters.steady: Istio のエラー率が 0.1 % 未満を保つべき時間
+control.title: メッシュのコントロールプレーンを確認
+down.message: ${steps.plane.down[0].name} に利用可能な Pod がなく、変更がプロキシに届きません。
+route.title: リクエストの宛先を確認
+unclear.message: >-
+  [${steps.route.routes.join(", ")}] に障害のある宛先は見つかりません: [${vars.shown}]。バージョン別のエラーと
+  istioctl proxy-status を確認し、from=宛先 か restart=Deployment名 を付けて開始してください。
+byHand.message: >-
+  ${steps.route.routes.join(", ")} の ${vars.bad[0].name} が失敗しています:
+  ${vars.shown}。ルートは管理元で変更してください。 Tasuki が変更できるのは、ルートが 1
+  つ、同じルールの正常な宛先が 1 つで、Flux やコントローラーの管理外の場合です。${vars.owner.name}
+finding.message: >-
+  ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.bad[0].name}
+  にトラフィックを送っています（${vars.shown}）。実行すると ${vars.good[0]}
+  に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
+sealed.evidence: 変更前の宛先と重み
+move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown}
+pause.title: Argo CD の自動同期を停止
+errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
+moved.message: トラフィックを移しました。新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。

@@ -1,0 +1,126 @@
+test: mesh-traffic-recover
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, service: api, hold: 5s, steady: 5s }
+  answers:
+    plane: { items: [{ replicas: 2, availableReplicas: 2 }] }
+    mesh.route:
+      { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
+        { name: api/v2, weight: 20, ready: 0 }] }
+    shift: { weights: [100, 0] }
+    copes:
+      { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 100, ready: 3 },
+        { name: api/v2, weight: 0, ready: 0 }] }
+    prometheus.query: { found: true, value: 0 }
+
+cases:
+  - name: the alert names a Service
+    alert: { name: IstioHigh5xxErrorRate,
+      labels: { cluster: prod-a, destination_service_namespace: shop, destination_service_name: api } }
+    expect: { starts: { target: prod-a, start: propose, params: { service: api } } }
+
+  - name: diagnose names the destination without pods
+    mode: diagnose
+    expect: { outcome: done, message: "api/v2, which has 0 Ready pods", ran: [] }
+
+  - name: a destination without pods loses its traffic at once
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [traffic/each.0/shift]
+      inputs: { traffic/each.0/shift: { from: api/v2, to: api/v1, percent: 100 } }
+
+  - name: a named destination loses it in steps, also without Prometheus
+    params: { from: api/v2 }
+    answers:
+      mesh.route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
+          { name: api/v2, weight: 20, ready: 1 }] }
+      prometheus.query: { error: invalid }
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [traffic/each.0/shift, traffic/each.1/shift, traffic/each.2/shift]
+      inputs: { traffic/each.0/shift: { percent: 10 }, traffic/each.2/shift: { percent: 100 } }
+
+  - name: an undo puts the weights back and resumes auto-sync
+    answers:
+      route:
+        { routes: [VirtualService/api], managedBy: { tool: argocd, name: shop },
+          destinations: [{ name: api/v1, weight: 80, ready: 3 }, { name: api/v2, weight: 20, ready: 0 }] }
+      copes: { error: denied }
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+      - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      undone: [traffic/each.0/shift, pause]
+      inputs: { traffic/each.0/shift/undo/restore: { weights: [80, 20], percent: 0 } }
+
+  - name: a destination with too few pods gets no more traffic
+    params: { from: api/v2 }
+    answers:
+      mesh.route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
+          { name: api/v2, weight: 20, ready: 5 }] }
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+      - { at: move, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: the pods come back while people think
+    answers:
+      mesh-route-fails/latest: [{ destinations: [{ weight: 20, ready: 0 }] }, { destinations: [{ weight: 20, ready: 1 }] }]
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+    expect: { outcome: no-action, message: "any more", ran: [] }
+
+  - name: a destination whose pods cannot be counted is not blamed
+    answers:
+      route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
+          { name: api/v2, weight: 20, ready: -1 }] }
+    expect: { outcome: handed-over, message: "No bad destination", ran: [] }
+
+  - name: a route without a healthy destination is left to a person
+    answers:
+      route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 0 },
+          { name: api/v2, weight: 20, ready: 0 }] }
+    expect: { outcome: handed-over, message: "at its source", ran: [] }
+
+  - name: a control plane that is down comes first
+    answers:
+      plane: { items: [{ namespace: istio-system, name: istiod, replicas: 2 }] }
+    expect: { outcome: handed-over, message: "istiod has no available pod", ran: [] }
+
+  - name: diagnose says what a restart would replace
+    mode: diagnose
+    params: { restart: web }
+    answers:
+      kubernetes.workload: { done: true, rolls: true, available: 3, desired: 3, kept: 3 }
+    expect: { outcome: done, message: "3 of 3 pods", ran: [] }
+
+  - name: stale proxies are restarted
+    params: { restart: web }
+    answers:
+      kubernetes.workload: { done: true, rolls: true, available: 3, desired: 3, kept: 3 }
+    people:
+      - { at: proxies/restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [proxies/restart] }
+
+  - name: a restart that stops all pods is refused
+    params: { restart: web }
+    answers:
+      kubernetes.workload: { rolls: true, available: 3, needed: 2 }
+    people:
+      - { at: proxies/restart, by: hanako, approve: true }
+      - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }

@@ -1,0 +1,135 @@
+runbook: mesh-traffic-recover
+title: Move mesh traffic away from a destination that fails
+category: service-mesh
+owner: "@platform-sre"
+summary: >-
+  Reads the VirtualService or HTTPRoute of a Service. Once people agree, moves traffic to the healthy
+  destination of the same rule: at once from one without Ready pods, in steps of 10, 50 and 100 % from
+  one that you name. The weights stay, and Argo CD's auto-sync stays paused. It can restart stale
+  proxies instead. Other edits of routes, filters, policies and mesh revisions are left to a person.
+symptoms: [503 no healthy upstream, canary returns errors, Istio or Linkerd 5xx, proxy configuration is stale]
+target: cluster
+max-duration: 1h
+lock: mesh/${params.namespace}/${params.service}
+premise:
+  - mesh-route-fails:
+      { namespace: "${params.namespace}", service: "${params.service}", from: "${params.from}", restart: '${params.restart != ""}' }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  service: { type: name, description: The Service whose requests fail }
+  from: { type: string, default: "", max: 320, description: The bad destination; empty for one without Ready pods }
+  restart: { type: string, default: "", max: 253, description: A Deployment to restart instead of moving traffic }
+  argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
+  hold: { type: duration, default: 5m, min: 5s, max: 15m, description: How long to watch after each step }
+  steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long Istio's errors must stay under 0.1 % }
+triggers:                                 # the rule has to sum by these two labels
+  - source: alertmanager
+    when: alert.name == "IstioHigh5xxErrorRate" && alert.labels.destination_service_name != ""
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.destination_service_namespace}", service: "${alert.labels.destination_service_name}" }
+    start: propose
+
+steps:
+  - id: control
+    title: Does the mesh's control plane run?
+    foreach: { in: [app=istiod, linkerd.io/control-plane-component], as: selector }
+    steps:
+      - id: plane
+        action: kubernetes.list
+        with: { kind: Deployment, selector: "${selector}" }
+        keep: { down: "result.items.filter(d, d.replicas > 0 && d.availableReplicas == 0)" }
+      - id: down
+        when: size(steps.plane.down) > 0
+        finish:
+          outcome: handed-over
+          message: ${steps.plane.down[0].name} has no available pod, so no change would reach the proxies.
+          next: pod-crashloop-recover
+          with: { namespace: "${steps.plane.down[0].namespace}", workload: "Deployment/${steps.plane.down[0].name}" }
+  - id: proxies
+    when: params.restart != ""
+    run: mesh-restart-proxies             # asks first
+    with: { namespace: "${params.namespace}", name: "${params.restart}", steady: "${params.hold}" }
+  - when: params.restart == ""
+    steps:
+      - id: route
+        title: Where do the requests go?
+        action: mesh.route
+        with: { namespace: "${params.namespace}", service: "${params.service}" }
+      - set:
+          all: steps.route.destinations
+          owner: steps.route.managedBy
+          bad: 'steps.route.destinations.filter(d, d.weight > 0 && (params.from == "" ? d.ready == 0 : d.name == params.from))'
+          shown: steps.route.destinations.map(d, d.name + " weight=" + string(d.weight) + " ready=" + string(d.ready)).join("; ")
+      - id: unclear
+        when: size(vars.bad) == 0
+        finish:
+          outcome: handed-over
+          message: >-
+            No bad destination was found in [${steps.route.routes.join(", ")}]: [${vars.shown}]. Look at the errors by
+            version and at istioctl proxy-status; then start again with from=DESTINATION or restart=DEPLOYMENT.
+      - set:                              # has Ready pods, and stands beside the bad one in each of its rules
+          good: >-
+            distinct(vars.all.filter(d, d.ready > 0 && d.name != vars.bad[0].name && vars.bad.all(b,
+            b.name == vars.bad[0].name && vars.all.exists(o, o.rule == b.rule && o.name == d.name))).map(d, d.name))
+          pods: max([1, vars.bad[0].ready])
+      - id: byHand
+        when: size(vars.good) != 1 || size(steps.route.routes) > 1 || vars.owner.tool in ["flux", "controller"]
+        finish:
+          outcome: handed-over
+          message: >-
+            ${vars.bad[0].name} fails in ${steps.route.routes.join(", ")}: ${vars.shown}. Change the route at its source.
+            Tasuki needs one route, one healthy destination beside the bad one, and no Flux or controller. ${vars.owner.name}
+      - id: finding
+        when: run.mode == "diagnose"
+        finish:
+          outcome: done
+          message: >-
+            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${vars.bad[0].ready} Ready pods (${vars.shown}).
+            It would move that traffic to ${vars.good[0]}. Look at whether that can take the load, and who changed the route.
+      - id: sealed
+        evidence: Destinations and weights before the change
+        action: mesh.route
+        with: { namespace: "${params.namespace}", service: "${params.service}" }
+        on-failure: continue
+      - id: move
+        gate: Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown}
+        guards:
+          - mesh-has-room:
+              { namespace: "${params.namespace}", service: "${params.service}", to: "${vars.good[0]}", pods: "${vars.pods}" }
+        steps:
+          - id: pause
+            title: Pause Argo CD's auto-sync
+            when: vars.owner.tool == "argocd"
+            action: argocd.pause-autosync
+            with:
+              application: ${vars.owner.name}
+              namespace: '${vars.owner.namespace != "" ? vars.owner.namespace : params.argoNamespace}'
+          - id: traffic
+            run: mesh-shift-in-steps
+            with:
+              namespace: ${params.namespace}
+              service: ${params.service}
+              route: ${steps.route.routes[0]}
+              from: ${vars.bad[0].name}
+              to: ${vars.good[0]}
+              weights: ${vars.all.map(d, d.weight)}
+              percents: "${vars.bad[0].ready == 0 ? [100] : [10, 50, 100]}"
+              pods: ${vars.pods}
+              hold: ${params.hold}
+  - set:
+      requests: >-
+        'reporter="source",destination_service_namespace="' + params.namespace + '",destination_service_name="' + params.service + '"'
+  - id: errors
+    title: Istio's errors are gone, if Prometheus has them
+    run: metric-stays-low
+    with:
+      query: >-
+        (sum(irate(istio_requests_total{${vars.requests},response_code=~"5.."}[2m])) or vector(0))
+        / sum(irate(istio_requests_total{${vars.requests}}[2m]))
+      below: 0.001
+      steady: ${params.steady}
+  - id: moved
+    when: params.restart == ""
+    finish:
+      outcome: done
+      message: The traffic is moved. Put the new weights into Git; if Argo CD's auto-sync was paused, switch it on after that.

@@ -1,0 +1,12 @@
+texts: ja
+title: Argo CD の Application の切り戻し
+summary: 1 回の承認で自動同期を止め、以前の履歴に戻します。prune は行いません。
+parameters.namespace: Application の Namespace
+parameters.application: Application の名前
+parameters.from: 現在の履歴 ID
+parameters.to: 戻し先の履歴 ID
+both.gate: >-
+  Application ${params.application} 全体を ${params.from} から ${params.to} に切り戻しますか？
+  自動同期は停止したままになります。
+pause.title: Argo CD の自動同期を停止
+back.title: 以前のリリースをデプロイ

@@ -1,0 +1,26 @@
+block: argocd-roll-back
+title: Roll an Application of Argo CD back
+summary: Asks once, pauses auto-sync and brings an earlier entry of the history back. Nothing is pruned.
+parameters:
+  namespace: { type: name, description: Namespace of the Application }
+  application: { type: name, description: Name of the Application }
+  from: { type: int, description: The present entry of its history }
+  to: { type: int, description: The entry to go back to }
+steps:
+  - id: both
+    gate: Roll the whole Application ${params.application} back from ${params.from} to ${params.to}? Auto-sync stays paused.
+    guards:
+      - argocd-unchanged: { namespace: "${params.namespace}", application: "${params.application}", id: "${params.from}" }
+    steps:
+      - id: pause
+        title: Pause Argo CD's auto-sync
+        action: argocd.pause-autosync
+        with: { namespace: "${params.namespace}", application: "${params.application}" }
+      - id: back
+        title: Deploy the earlier release
+        action: argocd.rollback
+        with: { namespace: "${params.namespace}", application: "${params.application}", id: "${params.to}" }
+        undo:
+          - id: forward
+            action: argocd.rollback
+            with: { namespace: "${input.namespace}", application: "${input.application}", id: "${params.from}" }

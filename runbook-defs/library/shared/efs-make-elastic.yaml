@@ -1,0 +1,30 @@
+block: efs-make-elastic
+title: Switch an EFS file system from bursting to elastic throughput
+parameters:
+  id: { type: string, description: Id of the file system }
+steps:
+  - id: system
+    action: aws.call
+    with: { service: efs, operation: DescribeFileSystems, params: { fileSystemId: "${params.id}" } }
+    keep: { modes: 'result.fileSystems[0].throughputMode + ", " + result.fileSystems[0].performanceMode' }
+  - id: bursts
+    assert: steps.system.modes == "bursting, generalPurpose"
+    message: ${params.id} is ${steps.system.modes}; only bursting, generalPurpose is switched. Look at its clients.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: ${params.id} depends on burst credits. It would switch to elastic throughput. Look at MeteredIOBytes for the cost.
+  - id: elastic
+    gate: Switch ${params.id} to elastic throughput? Each GB that is read or written is billed from then on.
+    action: aws.call
+    with: { service: efs, operation: UpdateFileSystem, params: { fileSystemId: "${params.id}", throughputMode: elastic } }
+    undo:
+      - id: bursting
+        action: aws.call
+        with: { service: efs, operation: UpdateFileSystem, params: { fileSystemId: "${params.id}", throughputMode: bursting } }
+  - id: switched
+    action: aws.call
+    with: { service: efs, operation: DescribeFileSystems, params: { fileSystemId: "${params.id}" } }
+    until: result.fileSystems.exists(f, f.throughputMode == "elastic" && f.lifeCycleState == "available")
+    within: 30m

@@ -1,0 +1,28 @@
+block: mesh-restart-proxies
+title: Restart a Deployment whose proxies are stale
+parameters:
+  namespace: { type: name, description: Its namespace }
+  name: { type: string, description: Name of the Deployment }
+  steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
+steps:
+  - set: { workload: '"Deployment/" + params.name' }
+  - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${vars.workload}" } }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.workload} has ${steps.app.available} of ${steps.app.desired} pods available. It would restart them.
+        Look at istioctl proxy-status or linkerd check --proxy.
+  - id: restart
+    gate: Restart ${vars.workload}, so that its proxies load their configuration again?
+    lock: workload/${params.namespace}/${vars.workload}
+    guards:
+      - workload-may-roll:
+          { namespace: "${params.namespace}", workload: "${vars.workload}", revision: "${steps.app.release.revision}" }
+    action: kubernetes.rollout
+    with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+    undo: { none: A restart cannot be taken back. }
+  - id: healthy
+    run: workload-healthy
+    with: { namespace: "${params.namespace}", workload: "${vars.workload}", steady: "${params.steady}" }

@@ -1,0 +1,14 @@
+texts: ja
+title: トラフィックの段階的な切り替え
+summary: 各段階の後、移行先の Pod が減らないことを確認します。切り戻すと最初の重みに戻ります。
+parameters.namespace: Namespace
+parameters.service: リクエストが失敗している Service
+parameters.route: ルートの種類と名前
+parameters.from: 移行元の宛先
+parameters.to: 移行先の宛先
+parameters.weights: 切り替え前の重み
+parameters.percents: 各段階までに移す割合
+parameters.pods: 移行先に必要な Ready な Pod の数
+parameters.hold: 各段階の後に様子を見る時間
+shift.title: ${params.from} から ${params.to} へ ${percent} % を移行
+copes.title: 重みと ${params.to} の Pod 数が保たれることを確認

@@ -1,0 +1,40 @@
+block: mesh-shift-in-steps
+title: Move traffic in steps
+summary: After each step the good destination must keep its pods for a while. An undo puts the first weights back.
+parameters:
+  namespace: { type: name, description: Its namespace }
+  service: { type: name, description: The Service whose requests fail }
+  route: { type: string, description: Kind and name of the route }
+  from: { type: string, description: The destination that loses the traffic }
+  to: { type: string, description: The destination that gets the traffic }
+  weights: { type: list, of: int, max: 200, description: The weights before the first step }
+  percents: { type: list, of: int, max: 5, description: How much is moved after each step }
+  pods: { type: int, description: The Ready pods that it needs }
+  hold: { type: duration, min: 5s, max: 15m, description: How long to watch after each step }
+steps:
+  - id: each
+    foreach: { in: params.percents, as: percent, max: 5 }
+    steps:
+      - id: shift
+        title: Move ${percent} % from ${params.from} to ${params.to}
+        action: mesh.shift
+        risk: dangerous
+        with:
+          { namespace: "${params.namespace}", route: "${params.route}", from: "${params.from}", to: "${params.to}",
+            weights: "${params.weights}", percent: "${percent}" }
+        undo:
+          - id: restore
+            action: mesh.shift
+            with:
+              { namespace: "${input.namespace}", route: "${input.route}", from: "${input.from}", to: "${input.to}",
+                weights: "${input.weights}", percent: 0 }
+      - id: copes
+        title: The weights stay, and ${params.to} keeps its pods
+        action: mesh.route
+        with: { namespace: "${params.namespace}", service: "${params.service}" }
+        until: >-
+          result.destinations.map(d, d.weight) == steps.shift.weights
+          && result.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
+        every: '${params.hold < duration("1m") ? duration("5s") : duration("20s")}'
+        stable: ${params.hold}
+        within: ${params.hold + duration("5m")}

@@ -1,0 +1,20 @@
+block: metric-stays-low
+title: Wait until a metric stays low
+summary: If Prometheus gives no value at the first look, nothing is waited for. Once it has, silence does not count as low.
+parameters:
+  query: { type: text, max: 4000, description: PromQL that gives one value }
+  below: { type: number, description: The value that it must stay under }
+  steady: { type: duration, min: 5s, max: 1h, description: How long it must stay there }
+steps:
+  - { id: first, action: prometheus.query, with: { query: "${params.query}" }, on-failure: continue, timeout: 1m }
+  - id: low
+    title: The metric stays under ${params.below}
+    when: steps.first.found.orValue(false)
+    action: prometheus.query
+    with: { query: "${params.query}" }
+    until: result.found && result.value < params.below
+    every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
+    stable: ${params.steady}
+    within: ${params.steady + duration("10m")}
+    on-failure: continue                  # else no run could start without Prometheus
+  - { id: measured, assert: state.low != "failed", message: Prometheus stopped answering., on-failure: hold }

@@ -1,0 +1,3 @@
+texts: ja
+title: SQS キューの確認
+parameters.name: キューの名前

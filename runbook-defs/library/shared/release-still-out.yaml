@@ -1,0 +1,17 @@
+guard: release-still-out
+title: The release has not been taken back, and has not recovered
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload: { type: string, description: Its kind and name }
+  toRevision: { type: int, description: The revision to go back to; 0 for the release before }
+  onlyIfStuck: { type: bool, description: There is nothing to do once it has rolled out }
+steps:
+  - id: latest
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}", toRevision: "${params.toRevision}" }
+  - id: out                               # a release by Argo CD need not change the template
+    assert: steps.latest.release.previous > 0 || steps.latest.managedBy.tool == "argocd"
+    message: ${steps.latest.workload} has been rolled back already.
+  - id: stuck
+    assert: "!params.onlyIfStuck || !steps.latest.done"
+    message: ${steps.latest.workload} has rolled out after all.

@@ -1,0 +1,19 @@
+texts: ja
+title: EBS の IOPS とスループットの引き上げ
+summary: 承認後、先にスナップショットを取得します。インスタンス側が上限の場合や、IOPS を設定できないタイプでは実行しません。
+parameters.id: EBS ボリュームの ID
+parameters.percent: 現在の値に対する新しい値の割合（%）
+notInstance.message: >-
+  ${vars.was.attachments[0].instanceId} はインスタンス側の上限に達しています（${metric}）。Pod
+  を大きいインスタンスに移してください。
+possible.message: >-
+  ${params.id}（${vars.was.volumeType}、${vars.was.iops}
+  IOPS）はこの手順では高速化できません。タイプかサイズを変更してください。
+finding.message: >-
+  ${params.id} は ${vars.was.iops} IOPS、${vars.was.throughput} MiB/s
+  で、インスタンス側の上限超過は報告されていません。実行すると ${vars.iops} と ${vars.throughput}
+  に上げます。バックアップなど、I/O の発生源を確認してください。
+faster.gate: >-
+  ${params.id} を ${vars.was.iops} IOPS から ${vars.iops} IOPS、${vars.throughput} MiB/s に上げますか？
+  以降の費用が増えます。
+modify.undo: EBS は数時間、次の変更を受け付けません。後で手作業で下げてください。

@@ -1,0 +1,18 @@
+texts: ja
+title: Evicted の Pod を削除して終了
+summary: ノードの逼迫が続いている間は担当者に引き継ぎ、Pod は調査用に残します。
+parameters.namespace: Namespace
+parameters.workload: ワークロードの種類と名前
+parameters.selector: Pod のセレクター
+parameters.node: Eviction が起きたノード
+parameters.why: ノードが示した理由
+pressed.message: >-
+  ${params.node} は ${steps.node.pressure.join(", ")} が続いており、${params.workload} の Pod を退避させています:
+  ${params.why} リクエストを超えて使っている Pod
+  を確認し、ディスクの整理、ドレイン、ノードの追加を検討してください。
+finding.message: >-
+  ${params.node} が ${params.workload} の Pod を退避させました: ${params.why}
+  逼迫は解消しています。実行すると終了済みの Pod を削除し、代わりの Pod
+  を確認します。ワークロードのリクエストを見直してください。
+prune.gate: ${params.node} の逼迫は解消しました。終了から 10 分を過ぎた ${params.workload} の Pod を削除しますか？
+cleared.message: 終了済みの Pod を ${steps.prune.count} 個削除しました。${params.workload} は正常です。

@@ -1,0 +1,36 @@
+block: workload-clear-evicted
+title: Clear evicted pods away, and end the run
+summary: While the node is still under pressure, that is left to a person, and the pods stay to be looked at.
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload: { type: string, description: Its kind and name }
+  selector: { type: string, min: 1, max: 1000, description: Selects its pods }
+  node: { type: name, description: The node that evicted a pod }
+  why: { type: string, description: What the node said }
+steps:
+  - id: node                              # a list, since the node may be gone
+    action: kubernetes.list
+    with: { kind: Node, fields: "metadata.name=${params.node}" }
+    keep:
+      pressure: flatten(result.items.map(n, n.conditions.filter(c, c.endsWith("Pressure") && n.conditions[c] == "True")))
+  - id: pressed
+    when: size(steps.node.pressure) > 0
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.node} still has ${steps.node.pressure.join(", ")} and evicts pods of ${params.workload}: ${params.why}
+        Look at which pods use more than they request; free its disk, drain it, or add a node.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete
+        the ended pods and check their replacements. Look at the requests of the workload.
+  - id: prune
+    gate: The pressure on ${params.node} is over. Delete the pods of ${params.workload} that ended over 10 minutes ago?
+    action: kubernetes.prune-pods
+    with: { namespace: "${params.namespace}", selector: "${params.selector}" }
+  - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s } }
+  - id: cleared
+    finish: { outcome: done, message: "${steps.prune.count} ended pods are deleted, and ${params.workload} is healthy." }

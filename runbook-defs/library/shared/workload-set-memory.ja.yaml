@@ -1,0 +1,11 @@
+texts: ja
+title: コンテナのメモリの変更（Pod は入れ替わります）
+parameters.namespace: Namespace
+parameters.workload: ワークロードの種類と名前
+parameters.container: コンテナの名前
+parameters.limit: 新しい上限
+parameters.request: 新しいリクエスト。空なら変更しない
+parameters.from: 現在のリビジョン。取り消すとここに戻る
+deployment.title: Deployment のメモリを変更
+statefulSet.title: StatefulSet のメモリを変更
+daemonSet.title: DaemonSet のメモリを変更

@@ -1,0 +1,43 @@
+block: workload-set-memory
+title: Set the memory of a container, which replaces the pods
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload: { type: string, pattern: (Deployment|StatefulSet|DaemonSet)/.+, description: Its kind and name }
+  container: { type: name, description: Name of the container }
+  limit: { type: string, description: The new limit }
+  request: { type: string, description: The new request; empty leaves it }
+  from: { type: int, description: "The present revision, which an undo brings back" }
+steps:                                    # one for each kind, since permissions depend on it
+  - id: deployment
+    title: Set the memory of the Deployment
+    when: params.workload.startsWith("Deployment/")
+    action: kubernetes.set-resources
+    with:
+      { kind: Deployment, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+    undo:
+      - id: deploymentUndo
+        action: kubernetes.rollout
+        with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
+  - id: statefulSet
+    title: Set the memory of the StatefulSet
+    when: params.workload.startsWith("StatefulSet/")
+    action: kubernetes.set-resources
+    with:
+      { kind: StatefulSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+    undo:
+      - id: statefulSetUndo
+        action: kubernetes.rollout
+        with: { op: undo, kind: StatefulSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
+  - id: daemonSet
+    title: Set the memory of the DaemonSet
+    when: params.workload.startsWith("DaemonSet/")
+    action: kubernetes.set-resources
+    with:
+      { kind: DaemonSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+    undo:
+      - id: daemonSetUndo
+        action: kubernetes.rollout
+        with: { op: undo, kind: DaemonSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }

@@ -1,0 +1,32 @@
+block: workload-settle
+title: See a rollout through
+summary: >-
+  A StatefulSet does not replace a pod that is not Ready, even once its template is right. Such pods
+  are deleted, after a question of their own. Then it waits until the workload is healthy.
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload: { type: string, description: Its kind and name }
+  steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
+steps:
+  - id: seen
+    title: Kubernetes has seen the change
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep: { observed: result.observed, blocking: result.blocking }
+    until: result.observed
+    every: 5s
+    within: 2m
+  - id: unblock
+    when: size(steps.seen.blocking) > 0
+    gate:
+      ask: ${params.workload} waits for broken pods of the old template. Delete them? Their claims stay.
+      on-denied: continue
+    foreach: { in: steps.seen.blocking, as: pod, max: 20 }
+    steps:
+      - id: delete
+        action: kubernetes.delete
+        with: { kind: Pod, namespace: "${params.namespace}", name: "${pod.name}", uid: "${pod.uid}" }
+        undo: { none: The StatefulSet starts the pod again. }
+  - id: healthy
+    run: workload-healthy
+    with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" }

@@ -1,0 +1,37 @@
+texts: ja
+title: 容量や性能が不足したボリュームの拡張
+summary: >-
+  承認後、EBS のスナップショットを取得し、Pod を動かしたまま PVC を 1.5
+  倍に拡張します。縮小はできず、スナップショットは残ります。 need=speed では IOPS
+  とスループットを上げるか、EFS を Elastic に変更します。データは削除しません。
+  容量を使っている原因の調査と、PersistentVolume 以外のディスクは手作業で対応します。
+symptoms.1: ディスクの空き容量がない
+symptoms.2: 永続ボリュームの逼迫
+symptoms.3: inode の枯渇
+symptoms.4: ディスクが遅い
+symptoms.5: バーストクレジットの枯渇
+parameters.volume: NAMESPACE/PVC名、または EBS ボリュームか EFS の ID
+parameters.need: 不足しているもの
+parameters.percent: 現在の値に対する新しい値の割合（%）
+parameters.full: 容量不足と見なす使用率（%）
+disk.title: 使用率を確認
+supported.message: ${params.volume} は EBS CSI ドライバーのボリュームではありません（「${steps.disk.id}」）。手作業で空きを作ってください。
+roomy.message: ${params.volume} の使用率は ${vars.used} % で、余裕があります。
+settled.message: ${params.volume} はすでに拡張中です。進まない場合は PVC のイベントと CSI ドライバーを確認してください。
+expandable.message: >-
+  ${params.volume} の使用率は ${vars.used} % です。StorageClass「${vars.claim.storageClass}」に allowVolumeExpansion
+  を設定してください。
+bounded.message: ${vars.newGi}Gi はこのランブックの上限 16 TiB を超えます。percent を下げてください。
+finding.message: >-
+  ${params.volume}（${steps.disk.id}、${vars.oldGi}Gi）の容量または inode の使用率は ${vars.used} %
+  です。実行するとスナップショットを取得し、${vars.newGi}Gi
+  に拡張します。次の変更まで数時間かかることがあるため、増加の原因と速さを確認してください。
+grow.gate: >-
+  ${params.volume} の使用率は ${vars.used} % です。${vars.oldGi}Gi から ${vars.newGi}Gi に拡張しますか？
+  後から縮小はできません。
+resize.title: PVC を拡張
+resize.undo: ボリュームは縮小できません。
+resized.title: ファイルシステムの拡張を確認（Pod によるマウントが必要）
+grown.message: >-
+  ${params.volume} は ${vars.newGi}Gi になりました。マニフェストか volumeClaimTemplates
+  に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。

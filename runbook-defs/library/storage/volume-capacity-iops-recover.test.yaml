@@ -1,0 +1,114 @@
+test: volume-capacity-iops-recover
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { volume: shop/data }
+  answers:
+    volumes:
+      items:
+        - { phase: Released, claim: shop/data, volumeId: vol-00000000 }
+        - { phase: Bound, claim: shop/data, volumeId: vol-01234567 }
+    claim: { namespace: shop, name: data, uid: u1, storageClass: gp3, capacityBytes: 107374182400 }
+    used: { found: true, value: 97 }
+    classes: { items: [{ metadata: { name: gp3 }, allowVolumeExpansion: true }] }
+    volume-modifiable/modifications: { volumesModifications: [{ modificationState: completed }] }
+    resized: [{ capacityBytes: 107374182400 }, { capacityBytes: 161061273600 }]
+    prometheus.query: { found: true, value: 65 }
+    speed/disk: { volumes: [{ volumeType: gp3, size: 100, iops: 3000, throughput: 125, attachments: [{ instanceId: i-1 }] }] }
+    exceeded: {}
+    raised: { volumes: [{ iops: 4500, throughput: 187 }] }
+    system: { fileSystems: [{ throughputMode: bursting, performanceMode: generalPurpose }] }
+
+cases:
+  - name: the alert names a claim
+    alert: { name: KubePersistentVolumeFillingUp, labels: { cluster: prod-a, namespace: shop, persistentvolumeclaim: data } }
+    expect: { starts: { target: prod-a, start: propose, params: { volume: shop/data } } }
+
+  - name: diagnose says how full it is
+    mode: diagnose
+    expect: { outcome: done, message: "(vol-01234567, 100Gi) is 97 % full", ran: [] }
+
+  - name: the claim grows after a snapshot
+    people:
+      - { at: grow, by: hanako, approve: true }
+      - { at: grow, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [snapshot/take, resize]
+      inputs: { resize: { uid: u1, patch: { spec: { resources: { requests: { storage: 150Gi } } } } } }
+
+  - name: without Prometheus, an undo after a refused resize leaves only the snapshot
+    answers:
+      used: { error: invalid }
+      resize: { error: denied }
+    people:
+      - { at: grow, by: hanako, approve: true }
+      - { at: grow, by: taro, approve: true }
+      - { at: resize, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, ran: [snapshot/take], undone: [] }
+
+  - name: a volume that is being modified is refused
+    answers:
+      volume-modifiable/modifications: { volumesModifications: [{ modificationState: optimizing, progress: 40 }] }
+    people:
+      - { at: grow, by: hanako, approve: true }
+      - { at: grow, by: taro, approve: true }
+      - { at: grow, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: a class that cannot grow is refused
+    answers:
+      classes: { items: [{ metadata: { name: gp3 } }] }
+    expect: { outcome: refused, message: "allowVolumeExpansion", ran: [] }
+
+  - name: somebody makes room while people think
+    answers:
+      used: [{ found: true, value: 97 }, { found: true, value: 40 }]
+    people:
+      - { at: grow, by: hanako, approve: true }
+      - { at: grow, by: taro, approve: true }
+    expect: { outcome: no-action, message: "only 40 % full", ran: [] }
+
+  - name: there is room
+    answers:
+      used: { found: true, value: 40 }
+    expect: { outcome: no-action, message: "only 40 % full", ran: [] }
+
+  - name: diagnose names the new IOPS
+    mode: diagnose
+    params: { need: speed }
+    expect: { outcome: done, message: "to 4500 and 187", ran: [] }
+
+  - name: a slow volume gets more IOPS
+    params: { need: speed }
+    people:
+      - { at: speed/faster, by: hanako, approve: true }
+    expect:
+      outcome: done
+      ran: [speed/snapshot/take, speed/modify]
+      inputs: { speed/modify: { iops: 4500, throughput: 187 } }
+
+  - name: an instance at its own limit is refused
+    params: { need: speed }
+    answers:
+      exceeded: { found: true, average: 1 }
+    expect: { outcome: refused, message: "i-1 is at its own limit", ran: [] }
+
+  - name: diagnose names the burst credits of EFS
+    mode: diagnose
+    params: { need: speed }
+    answers:
+      volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
+    expect: { outcome: done, message: "fs-01234567 depends on burst credits", ran: [] }
+
+  - name: EFS becomes elastic, and an undo lets it burst again
+    params: { need: speed }
+    answers:
+      volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
+      switched: { error: denied }
+    people:
+      - { at: efs/elastic, by: hanako, approve: true }
+      - { at: efs/switched, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [efs/elastic]
+      inputs: { efs/elastic/undo/bursting: { params: { fileSystemId: fs-01234567, throughputMode: bursting } } }

@@ -1,0 +1,116 @@
+runbook: volume-capacity-iops-recover
+title: Grow a volume that is full or too slow
+category: storage
+owner: "@platform-sre"
+summary: >-
+  Once people agree, takes a snapshot of a full EBS volume and grows its claim by half, while the pod
+  runs. A volume never shrinks again, and the snapshot stays. With need=speed it raises IOPS and
+  throughput instead, or makes EFS elastic. It deletes no data. Finding what fills the volume, and
+  disks that are no PersistentVolume, are left to a person.
+symptoms: [no space left on device, persistent volume is filling up, out of inodes, disk is slow, burst credits are used up]
+target: cluster
+max-duration: 6h
+premise:
+  - volume-still-full: { volume: "${params.volume}", full: '${params.need == "space" ? params.full : 0}' }
+parameters:
+  volume:
+    type: string
+    pattern: "[-a-z0-9]+/[-a-z0-9.]+|(vol|fs)-[0-9a-f]+"
+    description: NAMESPACE/CLAIM, or the id of its EBS volume or EFS file system
+  need: { type: string, default: space, choices: [space, speed], description: What it lacks }
+  percent: { type: int, default: 150, min: 110, max: 300, description: The new value in percent of the present one }
+  full: { type: int, default: 80, min: 10, max: 99, description: From this percentage on it counts as full }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["KubePersistentVolumeFillingUp", "KubePersistentVolumeInodesFillingUp"]
+    target: ${alert.labels.cluster}
+    with: { volume: "${alert.labels.namespace}/${alert.labels.persistentvolumeclaim}" }
+    start: propose
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/EBS" && alert.labels.metric in
+      ["VolumeQueueLength", "BurstBalance", "VolumeIOPSExceededCheck", "VolumeThroughputExceededCheck"]
+    target: ${alert.account}
+    with: { volume: "${alert.labels.VolumeId}", need: speed }
+    start: propose
+  - source: cloudwatch
+    when: alert.labels.namespace == "AWS/EFS" && alert.labels.metric in ["BurstCreditBalance", "PercentIOLimit"]
+    target: ${alert.account}
+    with: { volume: "${alert.labels.FileSystemId}", need: speed }
+    start: propose
+
+steps:
+  - id: disk
+    title: How full is it?
+    run: volume-state
+    with: { volume: "${params.volume}" }
+  - id: supported
+    assert: steps.disk.id.startsWith("vol-") || steps.disk.id.startsWith("fs-") && params.need == "speed"
+    message: ${params.volume} is no volume of the EBS CSI driver ("${steps.disk.id}"). Make room on it by hand.
+  - lock: volume/${steps.disk.id}
+    choose:
+      - when: steps.disk.id.startsWith("fs-")
+        steps:
+          - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # asks first
+      - when: params.need == "speed"
+        steps:
+          - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # asks first
+    otherwise:
+      - set:
+          claim: steps.disk.claim
+          oldGi: steps.disk.claim.capacityBytes / 1073741824
+          newGi: (steps.disk.claim.capacityBytes * params.percent / 1073741824 + 99) / 100
+          used: 'steps.disk.percent < 0 ? "?" : string(steps.disk.percent)'
+      - id: roomy
+        when: steps.disk.percent >= 0 && steps.disk.percent < params.full
+        finish: { outcome: no-action, message: "${params.volume} is only ${vars.used} % full." }
+      - id: settled
+        assert: vars.claim.requestedBytes <= vars.claim.capacityBytes
+        message: ${params.volume} is being resized already. If that is stuck, look at the claim's events and the CSI driver.
+      - id: classes
+        action: kubernetes.list
+        with: { apiVersion: storage.k8s.io/v1, kind: StorageClass }
+        keep: { growing: "result.items.filter(c, c.?allowVolumeExpansion.orValue(false)).map(c, c.metadata.name)" }
+      - id: expandable
+        assert: vars.claim.storageClass in steps.classes.growing
+        message: ${params.volume} is ${vars.used} % full. Set allowVolumeExpansion on the StorageClass "${vars.claim.storageClass}".
+      - id: bounded
+        assert: vars.newGi <= 16384
+        message: ${vars.newGi}Gi is more than the 16 TiB that this runbook grows to. Choose a lower percent.
+      - id: finding
+        when: run.mode == "diagnose"
+        finish:
+          outcome: done
+          message: >-
+            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used} % full, in bytes or inodes. It would take a
+            snapshot and grow it to ${vars.newGi}Gi. Look at what fills it and how fast: the next change may have to wait for hours.
+      - id: grow
+        gate: ${params.volume} is ${vars.used} % full. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.
+        guards:
+          - volume-modifiable: { id: "${steps.disk.id}" }
+        steps:
+          - { id: snapshot, run: volume-snapshot, with: { id: "${steps.disk.id}" } }
+          - id: resize                # the CSI driver grows the volume, and then its file system
+            title: Grow the claim
+            action: kubernetes.patch
+            with:
+              kind: PersistentVolumeClaim
+              namespace: ${vars.claim.namespace}
+              name: ${vars.claim.name}
+              uid: ${vars.claim.uid}
+              patch: { spec: { resources: { requests: { storage: "${vars.newGi}Gi" } } } }
+            undo: { none: A volume cannot shrink. }
+      - id: resized
+        title: The file system has grown, for which a pod has to mount it
+        action: kubernetes.get
+        with: { kind: PersistentVolumeClaim, namespace: "${vars.claim.namespace}", name: "${vars.claim.name}" }
+        until: result.capacityBytes > vars.claim.capacityBytes && result.capacityBytes >= result.requestedBytes
+        every: 5s
+        within: 15m
+      - { id: room, run: metric-stays-low, with: { query: "${steps.disk.query}", below: "${double(params.full)}", steady: 5s } }
+      - id: grown
+        finish:
+          outcome: done
+          message: >-
+            ${params.volume} has ${vars.newGi}Gi. Put that into its manifest or volumeClaimTemplates, and delete the
+            snapshot "Tasuki ${run.id}" when it is no longer needed.
