@@ -56,7 +56,7 @@ cases:
     people:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
-      - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help }
+      - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help, after: 1m }
     expect:
       outcome: failed
       undone: [traffic/each.0/shift, pause]
@@ -71,7 +71,7 @@ cases:
     people:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
-      - { at: move, by: taro, choose: abort, reason: the guard holds the run }
+      - { at: move, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
     expect: { outcome: aborted, ran: [] }
 
   - name: the pods come back while people think
@@ -122,5 +122,5 @@ cases:
       kubernetes.workload: { rolls: true, available: 3, needed: 2 }
     people:
       - { at: proxies/restart, by: hanako, approve: true }
-      - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run }
+      - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
     expect: { outcome: aborted, ran: [] }

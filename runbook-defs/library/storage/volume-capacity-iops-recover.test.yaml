@@ -43,7 +43,7 @@ cases:
     people:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
-      - { at: resize, by: taro, choose: undo, reason: it did not help }
+      - { at: resize, by: taro, choose: undo, reason: it did not help, after: 1m }
     expect: { outcome: failed, ran: [snapshot/take], undone: [] }
 
   - name: a volume that is being modified is refused
@@ -52,7 +52,7 @@ cases:
     people:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
-      - { at: grow, by: taro, choose: abort, reason: the guard holds the run }
+      - { at: grow, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
     expect: { outcome: aborted, ran: [] }
 
   - name: a class that cannot grow is refused
@@ -107,7 +107,7 @@ cases:
       switched: { error: denied }
     people:
       - { at: efs/elastic, by: hanako, approve: true }
-      - { at: efs/switched, by: taro, choose: undo, reason: it did not help }
+      - { at: efs/switched, by: taro, choose: undo, reason: it did not help, after: 1m }
     expect:
       outcome: failed
       ran: [efs/elastic]

@@ -1,0 +1,71 @@
+runbook: release-rollback
+story:
+  en: Argo CD has deployed version 1.8 of the API, and the rollout is stuck.
+  ja: Argo CD が API 1.8 をデプロイしましたが、ロールアウトが進みません。
+kinds: [{ apiVersion: argoproj.io/v1alpha1, kind: Application }]
+watch:
+  api: /apis/apps/v1/namespaces/release-$ROUND/deployments/api
+  pods: /api/v1/namespaces/release-$ROUND/pods
+  application: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications/shop-$ROUND
+arrange:
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: { namespace: release-$ROUND, name: api, labels: { argocd.argoproj.io/instance: shop-$ROUND } }
+      spec:
+        replicas: 2
+        selector: { matchLabels: { app: api } }
+        template:
+          metadata: { labels: { app: api }, annotations: { tasuki.dev/crashes: never } }
+          spec: { containers: [{ name: api, image: "registry.example/api:1.7" }] }
+  - await: vars.api.status.readyReplicas == 2
+  - patch: /apis/apps/v1/namespaces/release-$ROUND/deployments/api
+    with:
+      spec:
+        template:
+          metadata: { annotations: { tasuki.dev/crashes: always } }
+          spec: { containers: [{ name: api, image: "registry.example/api:1.8" }] }
+  - await: vars.pods.items.exists(p, p.status.containerStatuses[0].restartCount > 0)
+  - apply:
+      apiVersion: argoproj.io/v1alpha1
+      kind: Application
+      metadata: { namespace: argocd, name: shop-$ROUND }
+      spec:
+        source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
+        syncPolicy: { automated: { selfHeal: true } }
+      status:
+        sync: { revision: 9be41aa }
+        history:
+          - id: 11
+            revision: 4f2d1c0
+            deployedAt: ${now - duration("72h")}
+            source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
+          - id: 12
+            revision: 9be41aa
+            deployedAt: ${now}
+            source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
+controllers:                              # Argo CD
+  - each: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications
+    when: vars.it.operation.sync.revision == "4f2d1c0"
+    patch:
+      operation: null
+      status:
+        sync: { revision: 4f2d1c0 }
+        operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 4f2d1c0 } }
+    then:
+      - patch: /apis/apps/v1/namespaces/release-$ROUND/deployments/api
+        with:
+          spec:
+            template:
+              metadata: { annotations: { tasuki.dev/crashes: never } }
+              spec: { containers: [{ name: api, image: "registry.example/api:1.7" }] }
+alert:
+  name: KubeDeploymentRolloutStuck
+  labels: { namespace: release-$ROUND, deployment: api, severity: warning }
+finding: [Release 12 of Deployment/api, CrashLoopBackOff, roll back to 11]
+params: { steady: 5s }
+kill-at: patch applications
+mended:
+  - vars.application.spec.syncPolicy.automated.enabled == false
+  - vars.api.spec.template.spec.containers[0].image.endsWith(":1.7")
+  - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
