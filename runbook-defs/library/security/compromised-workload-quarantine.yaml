@@ -1,7 +1,7 @@
 runbook: compromised-workload-quarantine
 title: Quarantine pods that may be compromised
 category: security
-owner: "@csirt"
+owner: "@platform-sre"
 summary: >-
   Seals manifests and logs (it needs evidence.folder), then, once a person agrees, takes all labels
   off the pods, puts them under a NetworkPolicy that allows nothing, and cordons the reported pod's

@@ -141,7 +141,13 @@ final class InstallIT {
     String answer = type(machine, page, 9);
     assertThat(answer).contains("202 Accepted");
     String run =
-        Json.mapper().readTree(answer.substring(answer.indexOf("{\""))).at("/runs/0/id").asText();
+        Json.mapper()
+            .readTree(answer.substring(answer.indexOf("{\"")))
+            .findValuesAsText("id")
+            .stream()
+            .filter(id -> id.startsWith("restart-deployment:"))
+            .findFirst()
+            .orElseThrow();
     assertThat(Await.until(PATIENCE, () -> !show(machine, run).at("/questions/0").isMissingNode()))
         .as("it asks")
         .isTrue();
