@@ -37,7 +37,7 @@ final class ComparisonTest {
 
   @Test
   void theJournalIsMeasuredWithAllEntriesOfARun(@TempDir Path folder) throws IOException {
-    assertThat(JournalCost.table(1, 2, folder, Optional.empty())).contains("| 24.0 |");
+    assertThat(JournalCost.table(1, 2, folder, Optional.empty())).contains("| 14.0 |");
     assertThat(JournalYear.write(3, folder.resolve("year"))).startsWith("33 entries");
   }
 
