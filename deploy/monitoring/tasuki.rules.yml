@@ -54,7 +54,7 @@ groups:
         expr: |
           sum by (integration, outcome) (increase(tasuki_alerts_total{
             integration!="unknown",
-            outcome=~"refused|unauthenticated|unreadable|not-allowed|parameter-invalid|target-unknown|trigger-failed"
+            outcome=~"refused|unauthenticated|unreadable|left-out|not-allowed|parameter-invalid|target-unknown|trigger-failed"
           }[15m])) > 0
         labels: { severity: warning }
         annotations:

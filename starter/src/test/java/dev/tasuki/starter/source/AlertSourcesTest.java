@@ -12,17 +12,23 @@ import static dev.tasuki.starter.source.SamplePosts.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.checkup.AlertsCheckup;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.json.Json;
 import dev.tasuki.trial.TrialAlert;
 import dev.tasuki.trigger.AlertSeverity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,5 +209,47 @@ final class AlertSourcesTest {
     Loaded loaded = load(folder, keys);
     assertThat(loaded.configuration()).isEmpty();
     assertThat(loaded.text(Locale.ENGLISH)).contains(why);
+  }
+
+  @Test
+  void theIntegrationsOfTheManualCanBeUsedAsTheyStand() throws IOException {
+    List<String> shown =
+        Pattern.compile("(?s)```yaml\n(.*?)```")
+            .matcher(Files.readString(Path.of("../docs/alert-sources.md")))
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+    assertThat(shown).hasSizeGreaterThan(7);
+    for (String yaml : shown) {
+      Path file =
+          Files.writeString(
+              folder.resolve("tasuki.yml"),
+              yaml
+                  + "clusters: { prod-a: {} }\naccounts: { prod: { id: '123456789012', regions: [eu-west-1] } }");
+      Loaded loaded = ConfigurationReader.read(file, new TreeMap<>());
+      assertThat(loaded.configuration()).as(loaded.text(Locale.ENGLISH)).isPresent();
+      Integration only = loaded.configuration().orElseThrow().alerts().firstEntry().getValue();
+      String secret = only.name().equals("pulled") ? "QUEUE" : only.name().toUpperCase(Locale.ROOT);
+      assertThat(
+              new AlertsCheckup(
+                      only,
+                      Secrets.of(Map.of(secret + "_TOKEN", "x", secret + "_SECRET", "x")),
+                      Locale.ENGLISH)
+                  .look())
+          .noneMatch(Diagnosis::wrong);
+    }
+  }
+
+  @Test
+  void theDoctorFindsAMappingThatDoesNotCompile() throws IOException {
+    Integration wrong =
+        configured(
+            folder, "source: generic, tokens: [env:T], mapping: { name: bdoy.a, id: body.b }");
+    assertThat(
+            new AlertsCheckup(wrong, Secrets.of(Map.of("T", "x")), Locale.ENGLISH)
+                .look()
+                .getFirst()
+                .line())
+        .contains("bdoy");
   }
 }
