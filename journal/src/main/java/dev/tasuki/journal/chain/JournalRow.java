@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tasuki.journal.JournalEntry;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** An entry without its details, as an index has it. */
 public record JournalRow(
@@ -36,13 +37,19 @@ public record JournalRow(
         entry.text());
   }
 
-  /** From the segments themselves, up to the last one. */
-  static List<JournalRow> ofVolume(JournalStore store, long volume, long last) {
+  /** From the segments themselves, up to the last one; only wanted lines are parsed. */
+  static List<JournalRow> ofVolume(
+      JournalStore store, long volume, long last, Predicate<String> wanted) {
     return ReadAhead.segments(
             store,
             volume * JournalNames.VOLUME + 1,
             Math.min(last, (volume + 1) * JournalNames.VOLUME))
-        .flatMap(segment -> of(segment.signed().head().segment(), segment.entries()).stream())
+        .flatMap(
+            segment ->
+                of(
+                    segment.signed().head().segment(),
+                    segment.lines().stream().filter(wanted).map(StoredEntry::read).toList())
+                    .stream())
         .toList();
   }
 

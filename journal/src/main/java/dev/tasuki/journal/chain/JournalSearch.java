@@ -50,7 +50,7 @@ public record JournalSearch(
                     // Nothing verifies an index of a volume that is not full.
                     .filter(_ -> volume < full)
                     .map(index -> candidates(volume, index))
-                    .orElseGet(() -> JournalRow.ofVolume(store, volume, last)))
+                    .orElseGet(() -> JournalRow.ofVolume(store, volume, last, this::namesKind)))
         .flatMap(List::stream)
         .filter(this::fits);
   }
@@ -95,6 +95,10 @@ public record JournalSearch(
           "%s is not what the segments say".formatted(JournalNames.index(volume)),
           e);
     }
+  }
+
+  private boolean namesKind(String line) {
+    return kinds.isEmpty() || kinds.stream().anyMatch(line::contains);
   }
 
   private String word() {
