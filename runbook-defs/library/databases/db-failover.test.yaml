@@ -72,7 +72,7 @@ cases:
     answers: { db-has-heir/db/lag: { found: true, value: 5001 } }
     people:
       - { at: failover, by: hanako, approve: true }
-      - { at: failover, by: taro, choose: abort, reason: it lags }
+      - { at: failover, by: taro, choose: abort, after: 1m, reason: it lags }
     expect: { outcome: aborted, ran: [] }
   - name: the guard refuses a second failover after one of RDS
     answers:
@@ -82,7 +82,7 @@ cases:
               dbClusterMembers: [ { dbInstanceIdentifier: b, isClusterWriter: true } ] }
     people:
       - { at: failover, by: hanako, approve: true }
-      - { at: failover, by: taro, choose: abort, reason: b writes }
+      - { at: failover, by: taro, choose: abort, after: 1m, reason: b writes }
     expect: { outcome: aborted, ran: [] }
   - name: the alarm ends while people think
     answers: { alarm-fires: [ { holds: true }, { holds: false } ] }

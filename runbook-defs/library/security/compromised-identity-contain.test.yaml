@@ -66,7 +66,7 @@ cases:
     people:
       - { at: revoke, by: hanako, approve: true }
       - { at: revoke, by: taro, approve: true }
-      - { at: revoke, by: taro, choose: abort, reason: our own }
+      - { at: revoke, by: taro, choose: abort, after: 1m, reason: our own }
     expect: { outcome: aborted, ran: [] }
   - name: the key of another user is refused
     params: { identity: user/hanako }

@@ -5,7 +5,8 @@ owner: "@platform-sre"
 summary: >-
   Saves what the identity did. Then, asking each time, it deactivates the key, revokes a role's sessions, or denies
   the identity everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center,
-  SCPs, Kubernetes RBAC and removing what the attacker made are left to a person.
+  SCPs, Kubernetes RBAC and removing what the attacker made are left to a person. To see calls to IAM it needs
+  us-east-1 among the account's regions; where it cannot see all that a user did, it asks to deny everything.
 symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
 target: account
 max-duration: 6h

@@ -61,7 +61,7 @@ cases:
     people:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
-      - { at: controlPlane, by: taro, choose: abort, reason: nodes first }
+      - { at: controlPlane, by: taro, choose: abort, after: 1m, reason: nodes first }
     expect: { outcome: aborted, ran: [] }
   - name: an incident in the middle stops it, and nothing is downgraded
     answers: { no-production-fire: [ { holds: true }, { holds: false } ] }
@@ -77,7 +77,7 @@ cases:
     people:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
-      - { at: soak, by: taro, choose: abort, reason: api is down }
+      - { at: soak, by: taro, choose: abort, after: 1m, reason: api is down }
     expect: { outcome: aborted, ran: [controlPlane] }
   - name: somebody else upgrades while people think
     answers: { eks-behind: [ { holds: true }, { holds: false } ], addonNames: {}, groupNames: {} }
