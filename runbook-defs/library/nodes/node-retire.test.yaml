@@ -12,6 +12,7 @@ given:
       autoScalingGroups:
         - { autoScalingGroupName: others, maxSize: 9 }
         - { autoScalingGroupName: workers, desiredCapacity: 5, maxSize: 6, instances: [{ instanceId: i-1 }] }
+    still: { autoScalingGroups: [{ desiredCapacity: 5 }] }
     evict: {}
     joined: { items: [{ ready: true, created: now }] }
     settled: { items: [{ ready: true, created: now }] }
@@ -30,6 +31,9 @@ cases:
       inputs:
         ahead.0/grow: { params: { autoScalingGroupName: workers, desiredCapacity: 6 } }
         terminate: { node: n1, decrement: true }
+  - name: a group that autoscaling has grown meanwhile is not shrunk
+    answers: { still: { autoScalingGroups: [{ desiredCapacity: 8 }] } }
+    expect: { outcome: refused, ran: [] }
   - name: the size of a managed group is left to EKS
     answers: { object: { instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: a } } }
     expect: { outcome: done, ran: [drain/close, drain/evict, terminate], inputs: { terminate: { decrement: false } } }

@@ -85,6 +85,13 @@ act:
         title: Start the new node first
         foreach: { in: vars.roomy, as: own, max: 1 }
         steps:
+          - id: still
+            title: Has the group still the same size?
+            action: aws.call
+            with: { service: autoscaling, operation: DescribeAutoScalingGroups, params: { autoScalingGroupNames: ["${own.name}"] } }
+            keep: { same: "result.autoScalingGroups.exists(g, g.desiredCapacity == own.size)" }
+          - assert: steps.still.same      # else the next step might shrink it
+            message: ${own.name} was resized while people decided. Start the run again.
           - id: grow
             title: One more instance in the group
             action: aws.call

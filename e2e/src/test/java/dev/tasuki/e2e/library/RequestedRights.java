@@ -1,5 +1,10 @@
 package dev.tasuki.e2e.library;
 
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepView;
+import java.util.stream.Collectors;
+import dev.tasuki.run.StepState;
+import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
@@ -27,7 +32,12 @@ import java.util.stream.Stream;
 
 /** Compares what a worker asks from now on with what {@code tasuki permissions} gives a runbook. */
 final class RequestedRights {
-  private final Sandbox sandbox;
+  /** Rights that an action needs only in a case that no trouble has. */
+private static final List<String> IN_OTHER_CASES = List.of(
+// The workload is of another kind.
+"patch (daemonsets|statefulsets).*");
+
+private final Sandbox sandbox;
   private final RealCluster cluster;
   private final CheckedRunbook runbook;
   private final LeastRights aws;
@@ -66,26 +76,39 @@ final class RequestedRights {
         .toList();
   }
 
-  SortedSet<String> used() {
+  private SortedSet<String> used() {
     SortedSet<String> used = new TreeSet<>(cluster.requestedRights().keySet());
     requests().flatMap(RequestedRights::actions).forEach(action -> used.add(action.action()));
     return used;
   }
 
-  /** What the identities that change are given and did not use. */
-  List<String> unusedToChange() {
-    Set<String> used = used();
+  /** Rights to change that the run did not use, and that no step beside its way explains. */
+List<String> superfluous(RunView run) {
+Map<String, Boolean> allRan = run.steps().stream().collect(Collectors.toMap(StepView::action, step -> step.state() == StepState.DONE, Boolean::logicalAnd));
+Set<String> explained = used();
+runbook.calls().stream()
+.filter(call -> call.action().equals("aws.call") || !allRan.getOrDefault(call.action(), false))
+.flatMap(call -> call.permissions().stream()).flatMap(RequestedRights::names).forEach(explained::add);
     return Stream.concat(
             ClusterRoles.of(runbook.calls()).change().stream()
-                .flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource())),
+                .flatMap(RequestedRights::names),
             aws.change().direct().stream().flatMap(statement -> statement.actions().stream()))
-        .filter(right -> !used.contains(right))
+        .filter(right -> !explained.contains(right) && IN_OTHER_CASES.stream().noneMatch(right::matches))
         .distinct()
         .sorted()
         .toList();
   }
 
-  /** Another runbook that the same alert started has sessions of another name. */
+  /** An IAM action stands also for those that AWS checks along with it. */
+private static Stream<String> names(Permission permission) {
+return switch (permission) {
+case Permission.Rbac rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource());
+case Permission.Iam iam -> Stream.concat(Stream.of(iam.action()), AwsServices.iamAction(iam.action()).stream().flatMap(action -> action.dependent().stream()));
+case Permission.SlackScope _, Permission.Integration _ -> Stream.empty();
+};
+}
+
+/** Another runbook that the same alert started has sessions of another name. */
   private Stream<AwsRequest> requests() {
     return sandbox.aws().requests().stream()
         .filter(request -> !earlier.contains(request) && !request.service().equals("sts"))

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e.library;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -75,10 +76,10 @@ final class TroublesIT {
         end.steps().stream()
             .map(step -> "%s %s %s%n".formatted(step.path(), step.state().word(), step.detail()))
             .collect(Collectors.joining());
-    System.out.println(steps + name + ": unused " + rights.unusedToChange());
+    System.out.println(steps);
     assertThat(played.broken())
         .as("%s %s %s; denied: %s", end.now(), end.wrong(), played.changes(), rights.denied())
         .isEmpty();
-    assertThat(rights.denied()).as("asked for, and not in the roles").isEmpty();
+    assertThat(Map.of("not in the roles", rights.denied(), "not needed", rights.superfluous(end))).allSatisfy((what, found) -> assertThat(found).as(what).isEmpty());
   }
 }

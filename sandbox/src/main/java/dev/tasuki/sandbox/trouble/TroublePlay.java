@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.trouble;
 
+import dev.tasuki.run.TerminalText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.api.RunPage;
@@ -85,7 +86,7 @@ final class TroublePlay {
             "diagnosis",
             run.state().good() && changes().isEmpty(),
             Integer.toString(changes().size()));
-        audience.tell("finding", run.now());
+        audience.tell("finding", TerminalText.line(run.now().replaceFirst("^done: ", "")));
         if (run.state().good()) {
           run = execute(run);
         }

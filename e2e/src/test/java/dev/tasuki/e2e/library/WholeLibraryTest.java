@@ -1,0 +1,95 @@
+package dev.tasuki.e2e.library;
+
+import java.io.IOException;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.ConfigurationReader;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.SortedMap;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import dev.tasuki.sandbox.trouble.Trouble;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.iam.IdentityRights;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.iam.LeastRights;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.util.List;
+import dev.tasuki.library.Library;
+import java.util.function.Function;
+import dev.tasuki.sandbox.trouble.TroubleFiles;
+import dev.tasuki.catalogue.Permission;
+import java.util.Collection;
+import dev.tasuki.catalogue.ClusterRoles;
+import static org.assertj.core.api.Assertions.assertThat;
+final class WholeLibraryTest {
+  private static final SortedMap<String, CheckedRunbook> SHIPPED = Library.load(List.of(), StandardCatalogue.get()).runbooks();
+
+  @Test
+  void everyRunbookHasATroubleWithAStoryInBothLanguages() {
+    List<Trouble> troubles = TroubleFiles.names().stream().map(TroubleFiles::read).toList();
+
+    assertThat(troubles).allSatisfy(trouble -> assertThat(trouble.story()).containsOnlyKeys("en", "ja"));
+    assertThat(troubles).extracting(Trouble::runbook).hasSameElementsAs(SHIPPED.keySet());
+    assertThat(TroubleFiles.names()).contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
+  }
+
+  @Test
+  void theClusterRolesAreThoseOfTheRunbooksAndLeadToNoOthers() {
+    Set<String> read = sum(some -> verbs(roles(some).read()));
+    Set<String> change = sum(some -> verbs(roles(some).change()));
+
+    assertThat(read).allMatch(right -> right.matches("(get|list|watch) .*|create \\w+reviews\\..*"));
+    assertThat(Stream.concat(read.stream(), change.stream()))
+        .noneMatch(right -> right.matches(".*\\*.*|(escalate|bind|impersonate) .*|\\w+ (secrets|nodes/proxy|serviceaccounts/token)\\."));
+  }
+
+  @Test
+  void theIamPoliciesAreThoseOfTheRunbooksAndFitIntoRoles(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("tasuki.yml"),
+        """
+        accounts:
+          prod:
+            id: "123456789012"
+            regions: [eu-west-1]
+            read: { role: "arn:aws:iam::123456789012:role/tasuki-read" }
+            change: { role: "arn:aws:iam::123456789012:role/tasuki-change" }
+        clusters:
+          prod-a: { account: prod, region: eu-west-1, kubeconfig: none }
+        """);
+    TasukiConfiguration configuration = ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    Function<Collection<CheckedRunbook>, LeastRights> rights =
+        some -> new LeastRights(configuration, configuration.accounts().firstEntry().getValue(), some.stream().map(CheckedRunbook::pin).toList());
+
+    Set<String> read = sum(some -> actions(rights.apply(some).read()));
+    Set<String> change = sum(some -> actions(rights.apply(some).change()));
+
+    assertThat(read).allMatch(action -> action.matches("[-\\w]+:(Describe|Get|List|Lookup|Simulate|Filter|St\\w+Query)\\w*"));
+    assertThat(change).noneMatch(action -> action.matches(".*\\*.*|iam:(PassRole|CreateAccessKey)|sts:.*"));
+    // A role takes ten managed policies unless its quota was raised.
+    LeastRights all = rights.apply(SHIPPED.values());
+    assertThat(List.of(all.read(), all.change())).allMatch(role -> role.policies().size() <= 10);
+  }
+
+  /** The rights of the whole library, which have to be exactly those of its runbooks together. */
+  private static Set<String> sum(Function<Collection<CheckedRunbook>, Stream<String>> rights) {
+    Set<String> whole = new TreeSet<>(rights.apply(SHIPPED.values()).toList());
+    assertThat(whole).isNotEmpty().hasSameElementsAs(SHIPPED.values().stream().flatMap(one -> rights.apply(List.of(one))).toList());
+    return whole;
+  }
+
+  private static ClusterRoles roles(Collection<CheckedRunbook> runbooks) {
+    return ClusterRoles.of(runbooks.stream().flatMap(one -> one.calls().stream()).toList());
+  }
+
+  private static Stream<String> verbs(List<Permission.Rbac> rules) {
+    return rules.stream().flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource() + "." + rule.group()));
+  }
+
+  private static Stream<String> actions(IdentityRights role) {
+    return role.direct().stream().flatMap(statement -> statement.actions().stream());
+  }
+}
