@@ -1,11 +1,7 @@
 package dev.tasuki.e2e.library;
 
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepView;
-import java.util.stream.Collectors;
-import dev.tasuki.run.StepState;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.check.CheckedRunbook;
@@ -17,6 +13,9 @@ import dev.tasuki.iam.RequestText;
 import dev.tasuki.iam.ResourceArns;
 import dev.tasuki.iam.Wildcards;
 import dev.tasuki.json.Json;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.controlplane.RealCluster;
@@ -28,16 +27,24 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares what a worker asks from now on with what {@code tasuki permissions} gives a runbook. */
 final class RequestedRights {
-  /** Rights that an action needs only in a case that no trouble has. */
-private static final List<String> IN_OTHER_CASES = List.of(
-// The workload is of another kind.
-"patch (daemonsets|statefulsets).*");
+  /** Rights that an action needs only in some cases. */
+  private static final List<String> IN_OTHER_CASES =
+      List.of(
+          // The workload is of another kind.
+          "patch (daemonsets|deployments|statefulsets).*",
+          // Pods are resized in place.
+          "patch pods/resize",
+          // The route is one of the Gateway API.
+          "patch httproutes",
+          // The principal is a role.
+          "iam:PutRolePolicy");
 
-private final Sandbox sandbox;
+  private final Sandbox sandbox;
   private final RealCluster cluster;
   private final CheckedRunbook runbook;
   private final LeastRights aws;
@@ -83,32 +90,44 @@ private final Sandbox sandbox;
   }
 
   /** Rights to change that the run did not use, and that no step beside its way explains. */
-List<String> superfluous(RunView run) {
-Map<String, Boolean> allRan = run.steps().stream().collect(Collectors.toMap(StepView::action, step -> step.state() == StepState.DONE, Boolean::logicalAnd));
-Set<String> explained = used();
-runbook.calls().stream()
-.filter(call -> call.action().equals("aws.call") || !allRan.getOrDefault(call.action(), false))
-.flatMap(call -> call.permissions().stream()).flatMap(RequestedRights::names).forEach(explained::add);
+  List<String> superfluous(RunView run) {
+    Map<String, Boolean> allRan =
+        run.steps().stream()
+            .collect(
+                Collectors.toMap(
+                    StepView::action, step -> step.state() == StepState.DONE, Boolean::logicalAnd));
+    Set<String> explained = used();
+    runbook.calls().stream()
+        .filter(
+            call -> call.action().equals("aws.call") || !allRan.getOrDefault(call.action(), false))
+        .flatMap(call -> call.permissions().stream())
+        .flatMap(RequestedRights::names)
+        .forEach(explained::add);
     return Stream.concat(
-            ClusterRoles.of(runbook.calls()).change().stream()
-                .flatMap(RequestedRights::names),
+            ClusterRoles.of(runbook.calls()).change().stream().flatMap(RequestedRights::names),
             aws.change().direct().stream().flatMap(statement -> statement.actions().stream()))
-        .filter(right -> !explained.contains(right) && IN_OTHER_CASES.stream().noneMatch(right::matches))
+        .filter(
+            right ->
+                !explained.contains(right) && IN_OTHER_CASES.stream().noneMatch(right::matches))
         .distinct()
         .sorted()
         .toList();
   }
 
   /** An IAM action stands also for those that AWS checks along with it. */
-private static Stream<String> names(Permission permission) {
-return switch (permission) {
-case Permission.Rbac rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource());
-case Permission.Iam iam -> Stream.concat(Stream.of(iam.action()), AwsServices.iamAction(iam.action()).stream().flatMap(action -> action.dependent().stream()));
-case Permission.SlackScope _, Permission.Integration _ -> Stream.empty();
-};
-}
+  private static Stream<String> names(Permission permission) {
+    return switch (permission) {
+      case Permission.Rbac rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource());
+      case Permission.Iam iam ->
+          Stream.concat(
+              Stream.of(iam.action()),
+              AwsServices.iamAction(iam.action()).stream()
+                  .flatMap(action -> action.dependent().stream()));
+      case Permission.SlackScope _, Permission.Integration _ -> Stream.empty();
+    };
+  }
 
-/** Another runbook that the same alert started has sessions of another name. */
+  /** Another runbook that the same alert started has sessions of another name. */
   private Stream<AwsRequest> requests() {
     return sandbox.aws().requests().stream()
         .filter(request -> !earlier.contains(request) && !request.service().equals("sts"))

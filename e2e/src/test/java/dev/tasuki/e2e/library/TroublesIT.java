@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.library;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -16,6 +15,7 @@ import dev.tasuki.sandbox.trouble.TroubleSandbox;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(NeedsAControlPlane.class)
 final class TroublesIT {
-  private static final String SAMPLE = "node";
+  private static final String SAMPLE = "crashloop";
 
   @TempDir private static Path folder;
   @AutoClose private static TroubleSandbox troubles;
@@ -80,6 +80,7 @@ final class TroublesIT {
     assertThat(played.broken())
         .as("%s %s %s; denied: %s", end.now(), end.wrong(), played.changes(), rights.denied())
         .isEmpty();
-    assertThat(Map.of("not in the roles", rights.denied(), "not needed", rights.superfluous(end))).allSatisfy((what, found) -> assertThat(found).as(what).isEmpty());
+    assertThat(Map.of("not in the roles", rights.denied(), "not needed", rights.superfluous(end)))
+        .allSatisfy((what, found) -> assertThat(found).as(what).isEmpty());
   }
 }

@@ -1,40 +1,45 @@
 package dev.tasuki.e2e.library;
 
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.ClusterRoles;
+import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.configuration.ConfigurationReader;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.SortedMap;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import dev.tasuki.sandbox.trouble.Trouble;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.iam.IdentityRights;
-import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.iam.LeastRights;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.List;
 import dev.tasuki.library.Library;
-import java.util.function.Function;
+import dev.tasuki.sandbox.trouble.Trouble;
 import dev.tasuki.sandbox.trouble.TroubleFiles;
-import dev.tasuki.catalogue.Permission;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
-import dev.tasuki.catalogue.ClusterRoles;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 final class WholeLibraryTest {
-  private static final SortedMap<String, CheckedRunbook> SHIPPED = Library.load(List.of(), StandardCatalogue.get()).runbooks();
+  private static final SortedMap<String, CheckedRunbook> SHIPPED =
+      Library.load(List.of(), StandardCatalogue.get()).runbooks();
 
   @Test
   void everyRunbookHasATroubleWithAStoryInBothLanguages() {
     List<Trouble> troubles = TroubleFiles.names().stream().map(TroubleFiles::read).toList();
 
-    assertThat(troubles).allSatisfy(trouble -> assertThat(trouble.story()).containsOnlyKeys("en", "ja"));
+    assertThat(troubles)
+        .allSatisfy(trouble -> assertThat(trouble.story()).containsOnlyKeys("en", "ja"));
     assertThat(troubles).extracting(Trouble::runbook).hasSameElementsAs(SHIPPED.keySet());
-    assertThat(TroubleFiles.names()).contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
+    assertThat(TroubleFiles.names())
+        .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
   }
 
   @Test
@@ -42,15 +47,21 @@ final class WholeLibraryTest {
     Set<String> read = sum(some -> verbs(roles(some).read()));
     Set<String> change = sum(some -> verbs(roles(some).change()));
 
-    assertThat(read).allMatch(right -> right.matches("(get|list|watch) .*|create \\w+reviews\\..*"));
+    assertThat(read)
+        .allMatch(right -> right.matches("(get|list|watch) .*|create \\w+reviews\\..*"));
     assertThat(Stream.concat(read.stream(), change.stream()))
-        .noneMatch(right -> right.matches(".*\\*.*|(escalate|bind|impersonate) .*|\\w+ (secrets|nodes/proxy|serviceaccounts/token)\\."));
+        .noneMatch(
+            right ->
+                right.matches(
+                    ".*\\*.*|(escalate|bind|impersonate) .*|\\w+ (secrets|nodes/proxy|serviceaccounts/token)\\."));
   }
 
   @Test
   void theIamPoliciesAreThoseOfTheRunbooksAndFitIntoRoles(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("tasuki.yml"),
-        """
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"),
+            """
         accounts:
           prod:
             id: "123456789012"
@@ -60,15 +71,25 @@ final class WholeLibraryTest {
         clusters:
           prod-a: { account: prod, region: eu-west-1, kubeconfig: none }
         """);
-    TasukiConfiguration configuration = ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
     Function<Collection<CheckedRunbook>, LeastRights> rights =
-        some -> new LeastRights(configuration, configuration.accounts().firstEntry().getValue(), some.stream().map(CheckedRunbook::pin).toList());
+        some ->
+            new LeastRights(
+                configuration,
+                configuration.accounts().firstEntry().getValue(),
+                some.stream().map(CheckedRunbook::pin).toList());
 
     Set<String> read = sum(some -> actions(rights.apply(some).read()));
     Set<String> change = sum(some -> actions(rights.apply(some).change()));
 
-    assertThat(read).allMatch(action -> action.matches("[-\\w]+:(Describe|Get|List|Lookup|Simulate|Filter|St\\w+Query)\\w*"));
-    assertThat(change).noneMatch(action -> action.matches(".*\\*.*|iam:(PassRole|CreateAccessKey)|sts:.*"));
+    assertThat(read)
+        .allMatch(
+            action ->
+                action.matches(
+                    "[-\\w]+:(Describe|Get|List|Lookup|Simulate|Filter|St\\w+Query)\\w*"));
+    assertThat(change)
+        .noneMatch(action -> action.matches(".*\\*.*|iam:(PassRole|CreateAccessKey)|sts:.*"));
     // A role takes ten managed policies unless its quota was raised.
     LeastRights all = rights.apply(SHIPPED.values());
     assertThat(List.of(all.read(), all.change())).allMatch(role -> role.policies().size() <= 10);
@@ -77,7 +98,10 @@ final class WholeLibraryTest {
   /** The rights of the whole library, which have to be exactly those of its runbooks together. */
   private static Set<String> sum(Function<Collection<CheckedRunbook>, Stream<String>> rights) {
     Set<String> whole = new TreeSet<>(rights.apply(SHIPPED.values()).toList());
-    assertThat(whole).isNotEmpty().hasSameElementsAs(SHIPPED.values().stream().flatMap(one -> rights.apply(List.of(one))).toList());
+    assertThat(whole)
+        .isNotEmpty()
+        .hasSameElementsAs(
+            SHIPPED.values().stream().flatMap(one -> rights.apply(List.of(one))).toList());
     return whole;
   }
 
@@ -86,7 +110,11 @@ final class WholeLibraryTest {
   }
 
   private static Stream<String> verbs(List<Permission.Rbac> rules) {
-    return rules.stream().flatMap(rule -> rule.verbs().stream().map(verb -> verb + " " + rule.resource() + "." + rule.group()));
+    return rules.stream()
+        .flatMap(
+            rule ->
+                rule.verbs().stream()
+                    .map(verb -> verb + " " + rule.resource() + "." + rule.group()));
   }
 
   private static Stream<String> actions(IdentityRights role) {

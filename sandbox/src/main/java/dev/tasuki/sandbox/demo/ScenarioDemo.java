@@ -2,14 +2,14 @@ package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.api.RunPage;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Mode;
-import dev.tasuki.run.TerminalText;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.trouble.PlayedTrouble;
 import dev.tasuki.sandbox.trouble.Trouble;
 import dev.tasuki.sandbox.trouble.TroubleAudience;
 import dev.tasuki.sandbox.trouble.TroubleSandbox;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -34,7 +34,10 @@ final class ScenarioDemo implements TroubleAudience {
   boolean play(Trouble trouble) {
     screen.line(messages.text("arranges"));
     PlayedTrouble played = troubles.play(trouble, this);
-    view.say(Sentences.in(TerminalText.line(played.end().now()), screen.language()));
+    screen.line("");
+    if (!screen.live() && !played.broken().isEmpty()) {
+      screen.line(screen.runText().render(played.end(), List.of(), Instant.now()));
+    }
     screen.line(messages.text("summary.changes"));
     played
         .changes()

@@ -1,6 +1,5 @@
 package dev.tasuki.sandbox.trouble;
 
-import dev.tasuki.run.TerminalText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.api.RunPage;
@@ -9,6 +8,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
+import dev.tasuki.run.TerminalText;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
