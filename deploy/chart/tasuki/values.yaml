@@ -58,7 +58,7 @@ workers:                        # a Deployment each; one of them has to serve th
 
 thisCluster:                    # who reads and who changes the cluster that the release runs in
   createRoles: true             # false: somebody else makes and binds the two ClusterRoles (see README.md)
-  roles: ""                     # what "tasuki permissions RUNBOOK… --format rbac" wrote; left out: for the shipped runbooks
+  roles: ""                     # what "tasuki permissions RUNBOOK… --format rbac" wrote; left out: only for node-replace, without Karpenter
 
 networkPolicy:                  # peers are written as in a NetworkPolicy, such as { namespaceSelector: { matchLabels: { … } } }
   enabled: true

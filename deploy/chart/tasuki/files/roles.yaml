@@ -1,4 +1,4 @@
-# What the shipped runbooks need: "tasuki permissions --format rbac". Written by a test; this writes it anew:
+# What node-replace needs, without Karpenter. Written by a test; this writes it anew:
 # mvn -q -pl sandbox -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
 ---
 apiVersion: rbac.authorization.k8s.io/v1

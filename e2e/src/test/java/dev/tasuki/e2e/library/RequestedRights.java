@@ -41,6 +41,8 @@ final class RequestedRights {
           "patch pods/resize",
           // The route is one of the Gateway API.
           "patch httproutes",
+          // The API server asks for it when a server-side apply, a patch, creates one.
+          "create networkpolicies",
           // The principal is a role.
           "iam:PutRolePolicy");
 

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
-import dev.tasuki.library.Library;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,11 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the accounts that the chart makes may do in the cluster that it is installed in. */
 class ChartRightsIT {
-  private static final ClusterRoles NEEDED =
-      ClusterRoles.of(
-          Library.load(List.of(), StandardCatalogue.get()).runbooks().values().stream()
-              .flatMap(runbook -> runbook.calls().stream())
-              .toList());
+  private static final ClusterRoles NEEDED = ChartRolesTest.DEFAULT;
 
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   @TempDir private Path folder;
@@ -46,7 +40,7 @@ class ChartRightsIT {
   }
 
   @Test
-  void whoReadsAndWhoChangesMayDoWhatTheShippedRunbooksNeedAndNothingElse() {
+  void whoReadsAndWhoChangesMayDoWhatNodeReplaceNeedsAndNothingElse() {
     assertThat(rights(logins.reads())).isEqualTo(lines(NEEDED.read()));
     assertThat(rights(logins.changes())).isEqualTo(lines(NEEDED.change()));
   }
@@ -127,9 +121,7 @@ class ChartRightsIT {
   }
 
   private static Set<String> lines(List<Permission.Rbac> rules) {
-    // Everybody has these, so that they do not count as rights of an account.
     return rules.stream()
-        .filter(rule -> !rule.resource().matches("/.*|selfsubject.*"))
         .flatMap(
             rule -> rule.verbs().stream().map(verb -> line(verb, rule.group(), rule.resource())))
         .collect(Collectors.toCollection(TreeSet::new));

@@ -17,21 +17,27 @@ class ChartRolesTest {
   private static final Path FILE = HelmChart.CHART.resolve("files").resolve("roles.yaml");
   private static final String HEAD =
       """
-      # What the shipped runbooks need: "tasuki permissions --format rbac". Written by a test; this writes it anew:
+      # What node-replace needs, without Karpenter. Written by a test; this writes it anew:
       # mvn -q -pl sandbox -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
       """;
 
+  /** An upgrade of the chart must not widen them by itself. */
+  static final ClusterRoles DEFAULT =
+      ClusterRoles.of(
+          Library.load(List.of(), StandardCatalogue.get())
+              .find("node-replace")
+              .orElseThrow()
+              .calls()
+              .stream()
+              .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
+              .toList());
+
   @Test
-  void theyAreWhatTheShippedRunbooksNeed() throws IOException {
-    ClusterRoles roles =
-        ClusterRoles.of(
-            Library.load(List.of(), StandardCatalogue.get()).runbooks().values().stream()
-                .flatMap(runbook -> runbook.calls().stream())
-                .toList());
+  void theyAreWhatNodeReplaceNeedsWithoutKarpenter() throws IOException {
     String expected =
         HEAD
-            + YamlWriter.write(ClusterRoles.manifest("tasuki-read", roles.read()))
-            + YamlWriter.write(ClusterRoles.manifest("tasuki-change", roles.change()));
+            + YamlWriter.write(ClusterRoles.manifest("tasuki-read", DEFAULT.read()))
+            + YamlWriter.write(ClusterRoles.manifest("tasuki-change", DEFAULT.change()));
     if (Boolean.getBoolean("tasuki.write-docs")) {
       Files.writeString(FILE, expected);
     }
