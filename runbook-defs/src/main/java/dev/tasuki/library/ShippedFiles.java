@@ -62,7 +62,7 @@ public final class ShippedFiles {
       if (file.id().equals(shipped)) {
         files.put(
             id + file.ending(),
-            file.read().content().replaceFirst("(?m)^(runbook|test): " + shipped, "$1: " + id));
+            file.read().content().replaceFirst("(?m)^(runbook|test):\\s" + shipped, "$1: " + id));
       }
     }
     return files;
