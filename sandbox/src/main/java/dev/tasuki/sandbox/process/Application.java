@@ -55,6 +55,8 @@ public enum Application {
                 "-Xmx160m",
                 "-XX:MetaspaceSize=128m",
                 "-Xss512k",
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:TrimNativeHeapInterval=5000",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1"));
     options.addAll(place.installation().archiving(program, place.environment()));
