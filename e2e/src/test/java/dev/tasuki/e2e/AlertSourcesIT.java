@@ -8,11 +8,17 @@ import com.google.common.hash.Hashing;
 import dev.tasuki.api.AlertEntry;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.json.Json;
+import dev.tasuki.record.Mode;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.trial.TrialAlert;
 import dev.tasuki.trigger.AlertPlace;
 import dev.tasuki.trigger.AlertSeverity;
@@ -28,8 +34,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,6 +91,12 @@ final class AlertSourcesIT {
       Files.writeString(
           runbooks.resolve(id.getKey() + ".yaml"), runbook(id.getKey(), id.getValue()));
     }
+    Files.writeString(
+        runbooks.resolve("offer.yaml"),
+        runbook("offer", "guardduty")
+                .replace("start: execute", "start: propose, with: { app: '${alert.name}' }")
+                .replace("30m", "1s")
+            + "parameters: { app: { type: name } }\n");
     String more =
         """
 
@@ -214,6 +228,48 @@ final class AlertSourcesIT {
         .contains(
             "health, trigger 1: would start on prod-a (diagnose)",
             "\"alert:queue\" may not execute");
+  }
+
+  @Test
+  void aProposalHasAButtonThatStartsTheRunbookWithTheValuesOfTheAlert()
+      throws InterruptedException {
+    String looked = sandbox.send(alert("guardduty", "offer-shop", AlertSeverity.HIGH)).getFirst();
+    SlackStandIn slack = sandbox.slack().standIn();
+    DemoPerson hanako = sandbox.person("hanako");
+    Supplier<Optional<ChannelMessage>> offer =
+        () ->
+            slack.messages().stream()
+                .filter(
+                    message ->
+                        Stream.of(looked, RunButtons.EXECUTE)
+                            .allMatch(Json.write(message.blocks())::contains))
+                .findFirst();
+    assertThat(Await.until(PATIENCE, () -> offer.get().isPresent())).isTrue();
+
+    slack.clickAs(hanako.slackUser(), offer.get().orElseThrow().ts(), RunButtons.EXECUTE);
+    assertThat(
+            Await.until(
+                PATIENCE,
+                () ->
+                    slack
+                        .modal(hanako.slackUser())
+                        .filter(view -> view.json().has("submit"))
+                        .isPresent()))
+        .as(() -> slack.modal(hanako.slackUser()) + " " + slack.ephemeral(hanako.slackUser()))
+        .isTrue();
+    slack.submit(hanako.slackUser(), "prod-a");
+
+    assertRuns("offer", 2);
+    RunView run =
+        new Recovery(sandbox, "", "", List.of(), hour)
+            .awaitEnd(
+                runsOf("offer").stream()
+                    .filter(id -> !id.equals(looked))
+                    .findFirst()
+                    .orElseThrow());
+    assertThat(run)
+        .extracting("mode", "requester.name", "parameters")
+        .containsExactly(Mode.EXECUTE, "hanako", Map.of("app", "offer-shop"));
   }
 
   @Test

@@ -14,7 +14,9 @@ import dev.tasuki.storm.Breaker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,7 +52,11 @@ final class Alerts {
     this.rulings =
         new RulingQueue<>(
             (target, starts) -> {
-              SortedMap<String, Breaker> holding = breakers.holding(target, starts);
+              // Senders that were told to come back wait here more than once.
+              Map<String, AlertStart> once = new LinkedHashMap<>();
+              starts.forEach(one -> once.putIfAbsent(one.start().id(), one));
+              SortedMap<String, Breaker> holding =
+                  breakers.holding(target, List.copyOf(once.values()));
               return starts.stream()
                   .map(one -> Optional.ofNullable(holding.get(one.start().id())))
                   .toList();

@@ -60,8 +60,15 @@ final class ExistingRuns {
   }
 
   private boolean had(String id, Alert alert) {
-    boolean mayBeForgotten =
-        !alert.repeats() || alert.since().plus(SURELY_KEPT).isBefore(clock.instant());
+    if (!alert.repeats()) {
+      // One call, which counts in a storm. A run that is not remembered yet is joined by its start.
+      boolean remembered = memories.hadRun(id);
+      if (remembered) {
+        memories.answered(id);
+      }
+      return remembered;
+    }
+    boolean mayBeForgotten = alert.since().plus(SURELY_KEPT).isBefore(clock.instant());
     Runs.Presence presence = runs.presence(id);
     boolean had = presence != Runs.Presence.NONE || (mayBeForgotten && memories.hadRun(id));
     if (had && (mayBeForgotten || presence == Runs.Presence.OVER)) {

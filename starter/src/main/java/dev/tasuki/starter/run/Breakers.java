@@ -23,6 +23,7 @@ import dev.tasuki.storm.StormRulings;
 import dev.tasuki.storm.Storms;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -104,22 +106,26 @@ public final class Breakers {
     SortedMap<String, Breaker> holding = new TreeMap<>();
     List<AlertStart> unknown = new ArrayList<>();
     Supplier<StormBoard> before = Suppliers.memoize(() -> temporal.board(target));
+    var causesOf = Suppliers.memoize(() -> causes.on(before.get()));
     for (Iterator<AlertStart> all = starts.iterator(); all.hasNext(); ) {
       AlertStart start = all.next();
       seen(target, start)
           .ifPresentOrElse(
               breaker -> holding.put(start.start().id(), breaker), () -> unknown.add(start));
       if (unknown.size() == AT_ONCE || (!all.hasNext() && !unknown.isEmpty())) {
-        holding.putAll(temporal.within(PATIENCE, () -> ask(before.get(), unknown)));
+        holding.putAll(temporal.within(PATIENCE, () -> ask(before.get(), causesOf.get(), unknown)));
         unknown.clear();
       }
     }
     return holding;
   }
 
-  private SortedMap<String, Breaker> ask(StormBoard board, List<AlertStart> starts) {
+  private SortedMap<String, Breaker> ask(
+      StormBoard board,
+      BiFunction<Instant, Duration, List<String>> causesOf,
+      List<AlertStart> starts) {
     List<StormAsk> asks = new ArrayList<>();
-    var causesOf = causes.on(board);
+
     for (AlertStart start : starts) {
       StormLimits limits = storms.of(start.runbook());
       // To find causes, workers are asked about runs. An open breaker needs none.
