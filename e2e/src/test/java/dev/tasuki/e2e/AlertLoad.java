@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Many posts to a sandbox's starter, and how long they took. */
 record AlertLoad(Sandbox sandbox) {
@@ -43,6 +44,15 @@ record AlertLoad(Sandbox sandbox) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Sends again after 503, as senders do. */
+  StarterApi.Answer insist(String integration, String body) {
+    return Stream.generate(() -> post(integration, body.getBytes(UTF_8)))
+        .limit(30)
+        .filter(answer -> answer.status() != 503)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Each of 50 senders sends its next post when it has an answer. Prints the figures. */

@@ -1,10 +1,13 @@
 package dev.tasuki.e2e;
 
+import static dev.tasuki.e2e.AlertSetup.FULL;
+import static dev.tasuki.e2e.AlertSetup.LIMIT;
+import static dev.tasuki.e2e.AlertSetup.SOURCES;
+import static dev.tasuki.e2e.AlertSetup.STORMS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.hash.Hashing;
 import dev.tasuki.api.AlertEntry;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.json.Json;
@@ -26,7 +29,6 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +40,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -50,21 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** All sources, storms and bad posts, on one sandbox. In full size with {@code -Pkill-matrix}. */
 @Timeout(900)
 final class AlertSourcesIT {
-  private static final boolean FULL = Boolean.getBoolean("tasuki.kill-matrix");
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final List<String> SOURCES =
-      List.of(
-          "alertmanager",
-          "grafana",
-          "cloudwatch",
-          "guardduty",
-          "health",
-          "eventbridge",
-          "falco",
-          "datadog",
-          "pagerduty");
-  private static final int LIMIT = 4;
-  private static final int STORMS = FULL ? 10 : 2;
 
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;
@@ -81,45 +68,7 @@ final class AlertSourcesIT {
     senders = new RealSenders(sandbox);
     load = new AlertLoad(sandbox);
     hour = Instant.now().truncatedTo(ChronoUnit.HOURS);
-    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
-    Map<String, String> ids =
-        new TreeMap<>(
-            Map.of("joins", "alertmanager", "sorted", "alertmanager", "killed", "alertmanager"));
-    SOURCES.forEach(source -> ids.put(source, source));
-    IntStream.range(0, STORMS).forEach(i -> ids.put("storm" + i, "eventbridge"));
-    for (var id : ids.entrySet()) {
-      Files.writeString(
-          runbooks.resolve(id.getKey() + ".yaml"), runbook(id.getKey(), id.getValue()));
-    }
-    Files.writeString(
-        runbooks.resolve("offer.yaml"),
-        runbook("offer", "guardduty")
-                .replace("start: execute", "start: propose, with: { app: '${alert.name}' }")
-                .replace("30m", "1s")
-            + "parameters: { app: { type: name } }\n");
-    String more =
-        """
-
-      alerts:
-        topic: { source: sns, topics: ["%salarms"], endpoint: "%s", targets: [prod-a], start: execute }
-        queue: { source: sqs, queue: "%s", account: prod, tokens: ["file:%s"], targets: [prod-a], start: execute }
-        signed: { source: grafana, signing-secrets: ["file:%4$s"], targets: [prod-a] }
-      """
-            .formatted(
-                RealSenders.TOPIC,
-                senders.snsEndpoint(),
-                senders.queue(),
-                sandbox.folder().resolve("secrets/alert-token"));
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-                .replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
-                .replace("\nalerts:\n", more)
-                .replace("\"alert:main\"", "\"alert:main\", \"alert:topic\"")
-                .replace("source: eventbridge,", "source: eventbridge, critical-reserve: 1,")
-                .replace(sandbox.aws().url(), "http://127.0.0.1:" + sandbox.ports().moto())
-                .replaceAll(FULL ? "(?m)^(  prod-b|shipped):.*\n" : "(?m)^  prod-b:.*\n", "")
-            + "storms: { runs-per-hour: %d }\n".formatted(LIMIT));
+    AlertSetup.write(sandbox, senders, folder);
     sandbox.startApplications();
   }
 
@@ -141,15 +90,6 @@ final class AlertSourcesIT {
 
   private static String body(String source, String name) {
     return body(source, name, AlertSeverity.LOW, 0);
-  }
-
-  /** Sends again after 503, as senders do. */
-  private StarterApi.Answer insist(String integration, String body) {
-    return Stream.generate(() -> load.post(integration, body.getBytes(UTF_8)))
-        .limit(30)
-        .filter(answer -> answer.status() != 503)
-        .findFirst()
-        .orElseThrow();
   }
 
   private static List<AlertEntry> listed(String query) {
@@ -298,7 +238,7 @@ final class AlertSourcesIT {
     assertThat(Await.until(PATIENCE, () -> runsOf("cloudwatch").contains(run))).isTrue();
 
     for (int second : List.of(-60, 60)) {
-      insist(
+      load.insist(
           "eventbridge",
           body("cloudwatch", "cloudwatch-twice", AlertSeverity.LOW, second)
               .replace("\"ALARM\"", "\"OK\""));
@@ -314,9 +254,11 @@ final class AlertSourcesIT {
         AlertLoad.send(
             "Falco",
             50,
-            i -> insist("falco", body("falco", "falco-loop", AlertSeverity.LOW, i % 2 - 1)).runs());
+            i ->
+                load.insist("falco", body("falco", "falco-loop", AlertSeverity.LOW, i % 2 - 1))
+                    .runs());
     assertThat(runs).containsOnly(runs.getFirst());
-    assertThat(insist("falco", body("falco", "falco-loop", AlertSeverity.LOW, 1_800)).runs())
+    assertThat(load.insist("falco", body("falco", "falco-loop", AlertSeverity.LOW, 1_800)).runs())
         .isNotEqualTo(runs.getFirst());
   }
 
@@ -351,7 +293,7 @@ final class AlertSourcesIT {
             "storm",
             alerts,
             i ->
-                insist(
+                load.insist(
                     "eventbridge",
                     body("health", "storm" + i % STORMS + "-" + i % 500, AlertSeverity.LOW, i)));
     assertThat(answers)
@@ -366,9 +308,13 @@ final class AlertSourcesIT {
                 .mapToLong(AlertEntry::count)
                 .sum());
 
-    assertThat(insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 1)).runs())
+    assertThat(
+            load.insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 1))
+                .runs())
         .hasSize(1);
-    assertThat(insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 2)).body())
+    assertThat(
+            load.insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 2))
+                .body())
         .contains("TSK336");
     IntStream.range(0, STORMS).forEach(i -> assertRuns("storm" + i, i == 0 ? LIMIT + 1 : LIMIT));
   }
@@ -388,7 +334,7 @@ final class AlertSourcesIT {
                             JsonNode.class)
                         .at("/alerts/0"))
             .toList();
-    assertThat(insist("main", Json.write(Map.of("alerts", alerts))).runs()).hasSize(LIMIT);
+    assertThat(load.insist("main", Json.write(Map.of("alerts", alerts))).runs()).hasSize(LIMIT);
     assertThat(listed("name=sorted&outcome=started"))
         .extracting(entry -> entry.what().severity())
         .containsOnly("high");
@@ -413,96 +359,24 @@ final class AlertSourcesIT {
     assertRuns("joins", LIMIT);
   }
 
-  private StarterApi.Answer signed(String body, String secret, long time) {
-    return load.post(
-        "signed",
-        body.getBytes(UTF_8),
-        "X-Grafana-Alerting-Timestamp",
-        Long.toString(time),
-        "X-Grafana-Alerting-Signature",
-        Hashing.hmacSha256(secret.getBytes(UTF_8)).hashString(time + ":" + body, UTF_8).toString());
-  }
-
   @Test
   void badPostsStartNothingAndLeaveNothingInMemory() throws IOException {
     long now = Instant.now().getEpochSecond();
+    BadPosts bad = new BadPosts(sandbox, senders, load);
     String once = body("grafana", "grafana-once");
     assertThat(
             Await.until(
                 PATIENCE,
-                () -> signed(once, sandbox.alertToken(), now).body().contains("grafana:prod-a")))
+                () ->
+                    bad.signed(once, sandbox.alertToken(), now).body().contains("grafana:prod-a")))
         .isTrue();
-    assertThat(signed(once, sandbox.alertToken(), now).body()).isEqualTo("{\"runs\":[]}");
+    assertThat(bad.signed(once, sandbox.alertToken(), now).body()).isEqualTo("{\"runs\":[]}");
     awaitListed("outcome=replayed");
 
-    AlertLoad.send("bad posts, warming up", FULL ? 5_000 : 400, this::refused);
+    AlertLoad.send("bad posts, warming up", FULL ? 5_000 : 400, bad::refused);
     long before = load.liveBytes();
-    AlertLoad.send("bad posts", FULL ? 100_000 : 1_000, i -> refused(i + 5_000));
+    AlertLoad.send("bad posts", FULL ? 100_000 : 1_000, i -> bad.refused(i + 5_000));
     assertThat(load.liveBytes() - before).isLessThan(3_000_000);
     assertThat(listed("name=grafana-bad")).isEmpty();
-  }
-
-  /** Each is another post, so that whatever kept them would grow. Two in 200 are large. */
-  private int refused(int i) {
-    String good =
-        """
-      {"alerts":[{"status":"firing","startsAt":"%s","labels":{"alertname":"grafana-bad","cluster":"prod-a","l%d":"é"}}]}"""
-            .formatted(hour, i);
-    String sns =
-        """
-      {"Signature":"","SignatureVersion":"2","TopicArn":"%salarms","Timestamp":"%s","SigningCertURL":"%s/%d.pem"}"""
-            .formatted(RealSenders.TOPIC, Instant.now(), senders.snsEndpoint(), i);
-    long now = Instant.now().getEpochSecond();
-    return switch (i % 200 < 2 ? 9 + i % 200 : i % 9) {
-      case 0 -> expect(401, "no signature", signed(good, "wrong", now));
-      case 1 -> expect(401, "signed time", signed(good, sandbox.alertToken(), now - 400));
-      case 2 -> expect(401, "no integration", insist("unknown" + i, good));
-      case 3 -> expect(401, "not the address", insist("topic", sns));
-      case 4 -> expect(401, "not among", insist("topic", sns.replace("alarms", "t" + i)));
-      case 5 -> expect(400, "cut off", insist("grafana", good.substring(0, good.length() - 1)));
-      case 6 ->
-          expect(
-              400,
-              "UTF-8",
-              load.post(
-                  "grafana",
-                  good.getBytes(
-                      i % 2 == 0 ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_16)));
-      case 7 -> expect(400, "deeply", insist("falco", "[".repeat(2_000)));
-      case 8 -> expect(400, "not one JSON", insist("grafana", good + good));
-      case 9 -> expect(413, "1 MiB", insist("falco", " ".repeat(1024 * 1024) + good));
-      default ->
-          expect(
-              400,
-              "10003 labels",
-              insist(
-                  "grafana",
-                  good.replace(
-                      "\"cluster\"",
-                      IntStream.range(0, 10_000)
-                              .mapToObj(n -> "\"" + i + "_" + n + "\":\"\",")
-                              .collect(Collectors.joining())
-                          + "\"cluster\"")));
-    };
-  }
-
-  private static int expect(int status, String words, StarterApi.Answer answer) {
-    assertThat(answer.status() + answer.body())
-        .startsWith(Integer.toString(status))
-        .contains(words);
-    return status;
-  }
-
-  private static String runbook(String id, String source) {
-    return """
-    runbook: %s
-    title: Watch
-    category: node
-    owner: "@sre-oncall"
-    target: cluster
-    triggers: [{ source: %s, when: 'alert.name.startsWith("%1$s")', target: "${alert.account}", start: execute }]
-    steps: [{ wait: 30m }]
-    """
-        .formatted(id, source);
   }
 }
