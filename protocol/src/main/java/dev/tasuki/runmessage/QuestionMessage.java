@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,7 +102,7 @@ public final class QuestionMessage {
     IdentityHashMap<RunView.PlannedStep, Block> shown = new IdentityHashMap<>();
     int left = room;
     for (RunView.PlannedStep step : worstFirst(question.steps())) {
-      Optional<Block> block = Lines.section(planned(view, step, whole), messages);
+      Optional<Block> block = Lines.section(planned(view, question, step, whole), messages);
       int length = block.map(one -> SlackMessage.length(List.of(one))).orElse(0);
       if (length > left || shown.size() == MOST_STEPS) {
         break;
@@ -256,18 +257,24 @@ public final class QuestionMessage {
     return lines;
   }
 
-  private List<String> planned(RunView view, RunView.PlannedStep step, boolean whole) {
+  /** In the channel, a step repeats nothing that the question has said above. */
+  private List<String> planned(
+      RunView view, RunView.Question question, RunView.PlannedStep step, boolean whole) {
     List<String> lines = new ArrayList<>();
     lines.add(
         messages.text(
             "step.title",
-            SlackText.line(WaitMessage.title(view, step.path()), LONGEST),
+            SlackText.line(whole ? WaitMessage.title(view, step.path()) : step.path(), LONGEST),
             SlackText.code(step.action(), LONGEST),
             messages.text("risk." + risk(step.risk()).word())));
     step.effects().stream()
+        .filter(
+            effect ->
+                whole || step.effects().size() > 1 || !chiefEffects(question).contains(effect))
         .limit(MOST_EFFECTS)
         .forEach(effect -> lines.add("• " + effect(effect, LONGEST / 2)));
-    facts("step.input", step.input()).ifPresent(lines::add);
+    facts("step.input", whole ? step.input() : unsaid(step.input(), question))
+        .ifPresent(lines::add);
     facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
     lines.add(
         messages.text(
@@ -275,6 +282,17 @@ public final class QuestionMessage {
             effect(step.undo(), LONGEST),
             messages.text("fidelity." + fidelity(step))));
     return lines;
+  }
+
+  /** Without the one long name that the question has; of two it matters which is which. */
+  private static SortedMap<String, Object> unsaid(
+      SortedMap<String, Object> input, RunView.Question question) {
+    SortedMap<String, Object> rest = new TreeMap<>(input);
+    String asked = ShortText.of(question.ask(), 120);
+    rest.values()
+        .removeIf(
+            value -> value instanceof String name && name.length() > 20 && asked.contains(name));
+    return rest.size() == input.size() - 1 ? rest : input;
   }
 
   private static String fidelity(RunView.PlannedStep step) {

@@ -99,13 +99,18 @@ public final class RunMessage {
     if (!view.wrong().isEmpty()) {
       lines.add(
           messages.text(
-              "run.wrong", SlackText.line(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
+              view.state() == RunState.DONE && view.mode() == Mode.EXECUTE
+                  ? "run.was-wrong"
+                  : "run.wrong",
+              SlackText.line(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
     }
     if (!view.reason().isEmpty()) {
       lines.add(messages.text("run.reason", SlackText.line(view.reason(), LONGEST_REASON)));
     }
     lines.add(
-        messages.text("run.changed", view.changes().isEmpty() ? messages.text("nothing") : ""));
+        messages.text(
+            view.state().ended() ? "run.changes" : "run.changed",
+            view.changes().isEmpty() ? messages.text("nothing") : ""));
     int hidden = Math.max(0, view.changes().size() - mostChanges);
     if (hidden > 0) {
       lines.add(INDENT + messages.text("more.before", Integer.toString(hidden)));

@@ -55,9 +55,11 @@ final class PlanWords {
                                             + ParameterFields.text(parameter, value),
                                         4 * LONGEST))));
     lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
-    plan.changes().stream().limit(MOST).forEach(change -> lines.add("    • " + change(change)));
-    more(lines, plan.changes().size());
-    plan.gates().stream().limit(MOST).forEach(gate -> lines.add(gate(gate)));
+    // Branches of a runbook often have the same steps and the same approvers.
+    List<String> changes = plan.changes().stream().map(this::change).distinct().toList();
+    changes.stream().limit(MOST).forEach(change -> lines.add("• " + change));
+    more(lines, changes.size());
+    plan.gates().stream().map(this::gate).distinct().limit(MOST).forEach(lines::add);
     if (!plan.open().isEmpty()) {
       lines.add(messages.text("start.open"));
       plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + shown(open)));
@@ -77,10 +79,10 @@ final class PlanWords {
     return messages.text(
         change.gate().isPresent() ? "plan.asked" : "plan.unasked",
         shown(what),
-        shown(change.action()),
-        Messages.of(RunMessage.class, messages.language())
-            .text("risk." + QuestionMessage.risk(change.risk()).word()),
-        shown(Sentences.in(change.undo(), messages.language())));
+        risk(change.risk()),
+        change.undo().startsWith("none")
+            ? messages.text("plan.no-undo")
+            : shown(Sentences.in(change.undo(), messages.language())));
   }
 
   private String gate(PlanAnswer.Question gate) {
@@ -92,10 +94,15 @@ final class PlanWords {
                         ? messages.text("plan.nobody")
                         : String.join(", ", gate.people()));
     return messages.text(
-        "plan.gate", shown(gate.ask()), Integer.toString(gate.approvals().size()), shown(who));
+        "plan.gate", risk(gate.risk()), Integer.toString(gate.approvals().size()), shown(who));
   }
 
   private static String shown(String text) {
     return SlackText.line(text, LONGEST);
+  }
+
+  private String risk(String word) {
+    return Messages.of(RunMessage.class, messages.language())
+        .text("risk." + QuestionMessage.risk(word).word());
   }
 }
