@@ -13,6 +13,7 @@ final class WrittenExpression {
   private static final List<ExpressionRule> RULES =
       List.of(
           new FractionsKept(),
+          new OpenedListsIndexed(),
           new TextComparedAsText(),
           new WordsExist(),
           new OptionalsOpened(),

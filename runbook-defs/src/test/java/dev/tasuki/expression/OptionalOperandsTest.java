@@ -45,6 +45,7 @@ final class OptionalOperandsTest {
         "row.name + row.zone == 'n1a'",
         "row.pods * row.twice > 5",
         "row.ready",
+        "row.ports.orValue([])[0] == 80",
         "row.ready && !(!row.ready)",
         "row.ready ? true : false",
         "row.zone == 'a' && !(row.zone != 'a')",
