@@ -3,7 +3,7 @@ title: CloudTrail と AWS Config の記録の再開
 summary: >-
   欠落期間の API 呼び出しを保全します。
   承認後に証跡の開始・修正・再作成とレコーダーの開始を行い、これらは切り戻しません。
-  停止した実行者をオーナーに通知し、新しいログの配信を待ちます。
+  記録上の直近の変更をオーナーに通知し、新しいログの配信を待ちます。
   実行者の封じ込め、バケットやキーのポリシー、削除されたレコーダーや配信チャネルは手動で対応します。
 symptoms.1: CloudTrail が停止された
 symptoms.2: 証跡が削除された
@@ -18,18 +18,27 @@ parameters.actor: 停止した実行者。省略すると CloudTrail で確認
 parameters.since: 欠落の開始時刻。省略すると停止時刻、なければ 1 日前
 parameters.pager: 呼び出し先のサービス。空なら呼び出さない
 assert-1.message: trail か recorder を指定してください。証跡は aws cloudtrail list-trails で確認できます。
-finish-1.message: 記録は正常です。配信先バケット（${steps.audit.bucket}）が自組織のものか、および ${vars.actor} を確認してください。
+uncompared.message: >-
+  証跡の配信先は ${steps.audit.bucket} ですが、自組織のバケットかどうかは Tasuki では判断できません。
+  違う場合は bucket を指定して再実行してください。
+  記録上の直近の変更: ${vars.actor}。
+finish-1.message: '記録は正常です。記録上の直近の変更: ${vars.actor}。'
 finish-2.message: >-
-  検出: ${vars.faults} ${steps.audit.deliveryError}、変更者: ${vars.actor}。
+  検出: ${vars.faults} ${steps.audit.deliveryError}、直近の変更: ${vars.actor}。
   証跡が削除された場合は bucket を指定して再実行してください。
   配信に失敗する場合はバケットとキーのポリシーを確認してください。
   レコーダーと配信チャネルは手動で再作成してください。
 finding.message: >-
   ${params.trail} ${params.recorder}: ${vars.faults}。
   実行すると ${vars.since} 以降の API 呼び出しを保全し、記録を再開します。
-  配信先バケット（${steps.audit.bucket}）が自組織のものかと、実行者を確認してください: ${vars.actor}。
+  配信先バケット（${steps.audit.bucket}）が自組織のものかと、直近の変更を確認してください: ${vars.actor}。
 gap.evidence: 欠落期間中のこのリージョンでの変更
-restore.gate: ${params.trail} ${params.recorder} の ${vars.faults} を修復しますか？変更者は ${vars.actor} です。
+restore.title: 記録を再開
+restore.gate: >-
+  ${params.trail} ${params.recorder} の ${vars.faults} を修復しますか？
+  配信先バケット（${vars.bucket}）が自組織のものか確認してください。
+  削除された証跡を再作成しても、KMS キー・データイベント・プレフィックスは戻りません。
+  記録上の直近の変更: ${vars.actor}。
 select.title: 既存の設定に管理イベントの記録を追加
 select.undo: 記録の範囲は狭めません。
 record.title: レコーダーを開始
@@ -39,3 +48,4 @@ finish-3.message: >-
   欠落期間は ${vars.since} から ${vars.restored} として扱ってください。
   保全した変更: ${steps.gap.count.orValue("?")} 件。
   他のリージョンの分は 90 日以内にエクスポートしてください。
+  配信先バケット: ${vars.bucket}。

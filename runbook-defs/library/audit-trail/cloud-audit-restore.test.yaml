@@ -57,6 +57,7 @@ cases:
     people: [ { at: restore, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [record, tell/say] }
   - name: a trail that works is left alone
+    params: { bucket: logs }
     answers: { status: { isLogging: true } }
     expect: { outcome: no-action, ran: [] }
   - name: a second stop is noticed, and an undo stops nothing
@@ -76,3 +77,7 @@ cases:
       account: "111122223333"
       detail: { service: { action: { awsApiCallAction: { affectedResources: { "AWS::CloudTrail::Trail": main } } } } }
     expect: { starts: { start: propose, params: { trail: main } } }
+  - name: a bucket that cannot be compared is handed over
+    params: { baseline: false }
+    answers: { settings: { trail: { s3BucketName: theirs } }, status: { isLogging: true } }
+    expect: { outcome: handed-over, ran: [], message: delivers to theirs }

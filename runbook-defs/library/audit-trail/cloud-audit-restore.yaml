@@ -4,12 +4,12 @@ category: audit-trail
 owner: "@platform-sre"
 summary: >-
   Saves the calls of the gap. If a person agrees, it starts, corrects or recreates the trail and starts the recorder;
-  none of that is ever undone. It tells the owner who had interrupted them, and waits for new logs. Containing that
+  none of that is ever undone. It tells the owner the last recorded change, and waits for new logs. Containing an
   identity, policies of buckets and keys, and a deleted recorder or channel are left to a person.
 symptoms: [CloudTrail was stopped, trail was deleted, audit logs do not arrive, AWS Config does not record]
 target: account
-max-duration: 3h
-premise:
+max-duration: 3h                          # waits, holds and waiting for people do not count
+premise:                                  # checked again after approval; if false, the run ends
   - audit-broken: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
                     baseline: "${params.baseline}", region: "${params.region}" }
 parameters:
@@ -58,19 +58,25 @@ preflight:
 decide:
   - set:
       faults: steps.audit.faults.join(", ")
+      bucket: 'params.bucket != "" ? params.bucket : steps.audit.bucket'
       actor: params.actor.orValue(steps.changes.latest)
       since: params.since.orValue(sort(steps.audit.stops)[?0].orValue(run.started - duration("24h")))
-  - when: vars.faults == ""
+  - id: uncompared                        # no alert says which bucket is the right one
+    when: vars.faults == "" && params.trail != "" && params.bucket == ""
     finish:
-      outcome: no-action
-      message: "Recording works. Look at whether the bucket (${steps.audit.bucket}) is yours, and at ${vars.actor}."
+      outcome: handed-over
+      message: >-
+        The trail delivers to ${steps.audit.bucket}, and Tasuki cannot tell whether that bucket is yours. If it is not,
+        start again with "bucket". Last recorded change: ${vars.actor}.
+  - when: vars.faults == ""
+    finish: { outcome: no-action, message: "Recording works. Last recorded change: ${vars.actor}." }
   - when: >-
       steps.audit.faults.exists(f, f in ["trail-unreadable", "recorder-deleted", "channel-deleted"])
       || vars.faults == "delivery-fails" || ("trail-deleted" in steps.audit.faults && params.bucket == "")
     finish:
       outcome: handed-over
       message: >-
-        Found: ${vars.faults} ${steps.audit.deliveryError}; changed by ${vars.actor}. For a deleted trail, start again
+        Found: ${vars.faults} ${steps.audit.deliveryError}; last change: ${vars.actor}. For a deleted trail, start again
         with "bucket". If delivery fails, look at the policies of bucket and key. Recreate a recorder or channel by hand.
   - id: finding
     when: run.mode == "diagnose"
@@ -78,7 +84,7 @@ decide:
       outcome: done
       message: >-
         ${params.trail} ${params.recorder}: ${vars.faults}. It would save the calls since ${vars.since} and restore
-        recording. Look at whether the bucket (${steps.audit.bucket}) is yours, and at who did it: ${vars.actor}.
+        recording. Look at whether the bucket (${steps.audit.bucket}) is yours, and at the last change: ${vars.actor}.
 
 protect:
   - id: gap                               # the event history needs no trail, but has no data events
@@ -97,7 +103,10 @@ protect:
 
 act:
   - id: restore
-    gate: Mend ${vars.faults} of ${params.trail} ${params.recorder}? It was changed by ${vars.actor}.
+    title: Restore recording
+    gate: >-
+      Mend ${vars.faults} of ${params.trail} ${params.recorder}? Check that the bucket (${vars.bucket}) is yours.
+      A deleted trail comes back without its KMS key, data events and prefix. Last recorded change: ${vars.actor}.
     lock: audit-recording
     steps:
       - id: repair
@@ -122,8 +131,9 @@ act:
   - id: tell
     run: say-and-page
     with:
-      text: ${vars.actor} interrupted auditing in ${target.name}. Unless it was agreed, run compromised-identity-contain.
-      ja: ${vars.actor} が ${target.name} の監査記録を止めました。予定外なら compromised-identity-contain を実行してください。
+      text: "Auditing in ${target.name} was interrupted. Last recorded change: ${vars.actor}.
+        Unless it was agreed, run compromised-identity-contain."
+      ja: ${target.name} の監査記録が中断されました。記録上の直近の変更は ${vars.actor} です。予定外なら compromised-identity-contain を実行してください。
       pager: ${params.pager}
 
 verify:
@@ -135,4 +145,4 @@ verify:
       outcome: done
       message: >-
         Recording works again. Take ${vars.since} to ${vars.restored} as the gap. Changes saved from it:
-        ${steps.gap.count.orValue("?")}. Export those of other regions within 90 days.
+        ${steps.gap.count.orValue("?")}. Export those of other regions within 90 days. Bucket: ${vars.bucket}.

@@ -36,3 +36,6 @@ widen.title: 予約済み同時実行数を倍増
 widen.gate: ${params.name} の同時実行数を ${steps.fn.reserved * 2} にしますか？呼び出し先の負荷は最大 2 倍になります。
 succeeds.title: 変更後の呼び出しが成功するまで確認
 finish-3.message: ${params.name} は復旧しました。変更をコードに反映し、DLQ を確認してください。
+rollForward.title: エイリアスの向き先を元に戻す
+shorten.title: タイムアウトを元に戻す
+narrow.title: 予約済み同時実行数を元に戻す

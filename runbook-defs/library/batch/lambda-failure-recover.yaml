@@ -8,9 +8,9 @@ summary: >-
   and sending dead letters again are left to a person.
 symptoms: [Lambda errors after a release, function is throttled, function times out]
 target: account
-max-duration: 45m
+max-duration: 45m                         # waits, holds and waiting for people do not count
 lock: function/${params.name}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - lambda-fails: { name: "${params.name}", alias: "${params.alias}", percent: "${params.normal}",
                     region: "${params.region}" }
 parameters:
@@ -85,6 +85,7 @@ act:
         revisionId: ${steps.fn.revision}  # Lambda refuses if somebody has released meanwhile
     undo:
       - id: rollForward
+        title: Point the alias back to where it was
         action: aws.call
         with:
           service: lambda
@@ -104,6 +105,7 @@ act:
             params: { functionName: "${params.name}", timeout: "${vars.timeout}" } }
     undo:
       - id: shorten
+        title: Set the timeout back
         action: aws.call
         with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
                 params: { functionName: "${params.name}", timeout: "${steps.fn.timeout}" } }
@@ -116,6 +118,7 @@ act:
             params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved * 2}" } }
     undo:
       - id: narrow
+        title: Set the reserved concurrency back
         action: aws.call
         with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
                 params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved}" } }

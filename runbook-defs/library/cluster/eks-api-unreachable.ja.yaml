@@ -1,7 +1,7 @@
 texts: ja
 title: EKS クラスターの API の復旧
 summary: >-
-  AWS の API だけで動作します。
+  変更は AWS の API だけで行います。
   承認後に、KMS キーの有効化、指定ネットワークの許可、ロールへの一時的な権限付与を行います。
   それ以外の原因では承認なしで AWS サポートにケースを起票します。
   Webhook・過負荷・サブネット削除・別 AZ や別クラスターへの退避は手動で対応します。
@@ -31,10 +31,14 @@ finding.message: >-
   どちらもなければサポートケースを起票します。
   ${steps.api.vpc.clusterSecurityGroupId}（network-path-restore）と直近の変更を確認してください: ${steps.changes.latest}。
 before.evidence: 変更前のクラスター
+key.title: クラスターの KMS キーを有効化
 key.gate: >-
   ${steps.api.key} を有効化しますか（切り戻しなし）？
   現在は ${steps.api.keyState} で、直近の変更は ${steps.changes.latest} です。
 admit.title: 既存の許可にネットワークを追加
 admit.gate: ${target.name} のパブリックエンドポイントを ${steps.api.lockedOut.join(", ")} に開放しますか？設定は実行後も残ります。
+untouched.message: エンドポイントがこの実行の設定と異なります。${steps.api.lockedOut.join(", ")} が許可されていれば手動で削除してください。
 assert-3.message: API が Tasuki の認証情報を拒否しています。rescueRole を指定し、そのロールでアクセスエントリか aws-auth を修復してください。
 finish-2.message: 'Tasuki では修復できない原因です。サポートケース: ${steps.support.caseId.orValue(''-'')}。'
+close.title: 許可するネットワークを元に戻す
+support.title: AWS サポートにケースを起票

@@ -15,6 +15,7 @@ given:
         resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] }
     api/key: { keyMetadata: { keyState: Enabled } }
     before: {}
+    eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] } } }
     admit: { update: { id: u1 } }
     admitted/update: { update: { status: Successful } }
     existing: { error: not-found }
@@ -39,7 +40,10 @@ cases:
     expect: { outcome: done, ran: [key/rescue, key/enable] }
   - name: a network is added, and an undo leaves those from before
     params: { networks: [198.51.100.0/24] }
-    answers: { ready: { error: denied } }
+    answers:
+      ready: { error: denied }
+      present:
+        { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24, 192.0.2.0/24] } } }
     people:
       - { at: admit, by: hanako, approve: true }
       - { at: admit, by: taro, approve: true }
@@ -54,6 +58,7 @@ cases:
     params: { networks: [198.51.100.0/24] }
     answers:
       api/cluster: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
+      eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
     people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
     expect:
       outcome: done
@@ -86,3 +91,22 @@ cases:
     answers: { eks-api-troubled: [ { holds: true }, { holds: false } ] }
     people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
+  - name: a network that somebody removed meanwhile is not admitted again
+    params: { networks: [198.51.100.0/24] }
+    answers: { eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: false } } } }
+    people:
+      - { at: admit, by: hanako, approve: true }
+      - { at: admit, by: taro, approve: true }
+      - { at: admit, by: taro, choose: abort, after: 1m, reason: it was changed }
+    expect: { outcome: aborted, ran: [] }
+  - name: an undo does not overwrite the networks of somebody else
+    params: { networks: [198.51.100.0/24] }
+    answers:
+      ready: { error: denied }
+      present: { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [203.0.113.0/24] } } }
+    people:
+      - { at: admit, by: hanako, approve: true }
+      - { at: admit, by: taro, approve: true }
+      - { at: ready, by: taro, choose: undo, reason: no help }
+      - { at: admit/undo/untouched, by: taro, choose: abort, leave: true, reason: it was changed }
+    expect: { ran: [admit], undone: [], debts: [admit] }

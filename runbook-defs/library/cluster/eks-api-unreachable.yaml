@@ -3,14 +3,14 @@ title: Get the API of an EKS cluster back
 category: cluster
 owner: "@platform-sre"
 summary: >-
-  Works through AWS alone. If people agree, it enables the cluster's KMS key, admits the networks that you name, or
-  lends a role access. For any other cause it opens a case with AWS Support, without asking. Webhooks, overload,
+  Makes changes only through AWS. If people agree, it enables the cluster's KMS key, admits the networks that you name,
+  or lends a role access. For any other cause it opens a case with AWS Support, without asking. Webhooks, overload,
   deleted subnets and moving to another zone or cluster are left to a person.
 symptoms: [kubectl times out, API server is down, locked out of the cluster]
 target: cluster
-max-duration: 4h
+max-duration: 4h                          # waits, holds and waiting for people do not count
 lock: control-plane
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - eks-api-troubled: { networks: "${params.networks}", accessLost: "${params.rescueRole.hasValue()}" }
 parameters:
   networks: { type: list, of: cidr, default: [], max: 20, description: Those that must reach the public endpoint }
@@ -69,6 +69,7 @@ protect:
 
 act:
   - id: key
+    title: Enable the cluster's KMS key
     when: steps.api.keyOff
     gate: "Enable ${steps.api.key} for good? It is ${steps.api.keyState}; last change: ${steps.changes.latest}."
     run: kms-key-enable
@@ -78,6 +79,9 @@ act:
       - id: admit
         title: Admit the networks beside those that are admitted
         gate: Open the public endpoint of ${target.name} to ${steps.api.lockedOut.join(", ")}? It stays so.
+        guards:                           # EKS replaces the whole list
+          - eks-endpoint-unchanged: { admitted: "${steps.api.admitted}", added: "${steps.api.lockedOut}",
+                                      private: "${steps.api.vpc.endpointPrivateAccess}" }
         action: aws.call
         with:
           service: eks
@@ -89,7 +93,18 @@ act:
               endpointPrivateAccess: ${steps.api.vpc.endpointPrivateAccess}
               publicAccessCidrs: ${steps.api.admitted + steps.api.lockedOut}
         undo:
+          - id: present                   # an undo reads no guards
+            action: aws.call
+            with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
+            keep: { vpc: result.cluster.resourcesVpcConfig }
+          - id: untouched
+            assert: >-
+              steps.present.vpc.endpointPublicAccess
+              && steps.present.vpc.endpointPrivateAccess == steps.api.vpc.endpointPrivateAccess
+              && sort(steps.present.vpc.publicAccessCidrs) == sort(distinct(steps.api.admitted + steps.api.lockedOut))
+            message: The endpoint is not as this run set it. Remove ${steps.api.lockedOut.join(", ")} by hand if admitted.
           - id: close
+            title: Admit only the networks from before
             action: aws.call
             with:
               service: eks
@@ -110,6 +125,7 @@ act:
   - when: "!vars.mendable"
     steps:
       - id: support
+        title: Open a case with AWS Support
         when: "!run.drill"
         action: aws.support.case
         with: { key: "api-${target.name}", subject: "The API of ${steps.before.cluster.arn} fails",

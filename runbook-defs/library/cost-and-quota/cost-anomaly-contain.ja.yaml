@@ -3,7 +3,7 @@ title: コスト急増の原因となったインスタンスの停止
 summary: >-
   コスト増の内訳を示します。
   承認後に、異常と同時期に起動した最大 20 台にタグを付けて停止し、指定したグループの拡大を抑止します。
-  ノード、グループのメンバー、本番または tasuki:keep のタグがあるものは対象外です。
+  ノード、グループのメンバー、再開されただけの古いインスタンス、本番または tasuki:keep のタグがあるものは対象外です。
   3 日後に再確認します。
   他のサービス・削除・予算・コミットメントは手動で対応します。
 symptoms.1: AWS の請求が急増した
@@ -27,14 +27,17 @@ finish-2.message: >-
 finding.message: >-
   ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
   実行すると [${vars.names}] を停止し（対象外 ${steps.suspects.spared} 台）、[${params.group.orValue("")}] の拡大を抑止します。
-  GuardDuty の重大な検出: ${steps.suspects.threats} 件。
+  GuardDuty の重大な検出: ${steps.suspects.threats} 件（? は未確認）。
   起動した人に必要かどうか確認してください。
 assert-2.message: ${size(vars.ids)} 台が見つかりました。1 回に停止できるのは 20 台までです。only で絞り込んでください。
+contain.title: インスタンスにタグを付けて停止
 contain.gate: >-
   ${vars.day} 以降の超過 ${vars.dollars} USD のため ${size(vars.ids)} 台を停止しますか？
   EBS は残りますが、メモリ・インスタンスストア・Elastic IP 以外のパブリック IP は失われます。
+  GuardDuty の重大な検出: ${steps.suspects.threats} 件（? は無効または参照不可。侵害されていた場合、停止すると証拠が失われます）。
   ${vars.names}
 tag.title: インスタンスにこの実行のタグを付与
 stop.title: インスタンスを停止
 finish-3.message: ${vars.today} より後も異常が続いています。${vars.causes} を確認してください。
 finish-4.message: ${vars.today} より後の異常は報告されていません。[${vars.names}] のボリュームは削除するまで課金されます。
+untag.title: この実行のタグを削除

@@ -11,7 +11,11 @@ given:
     running:
       reservations:
         - instances:
-            - { instanceId: i-test, instanceType: p3.8xlarge, launchTime: now-1d, rootDeviceType: ebs }
+            - { instanceId: i-test, instanceType: p3.8xlarge, launchTime: now-1d, rootDeviceType: ebs,
+                networkInterfaces: [ { attachment: { deviceIndex: 0, attachTime: now-1d } } ] }
+            - { instanceId: i-restarted, launchTime: now, rootDeviceType: ebs,
+                networkInterfaces: [ { attachment: { deviceIndex: 1, attachTime: now } },
+                                     { attachment: { deviceIndex: 0, attachTime: now-90d } } ] }
             - { instanceId: i-old, launchTime: now-9d, rootDeviceType: ebs }
             - { instanceId: i-spot, launchTime: now, rootDeviceType: ebs, instanceLifecycle: spot }
             - { instanceId: i-prod, launchTime: now, rootDeviceType: ebs,
@@ -27,7 +31,7 @@ given:
 cases:
   - name: diagnose names what it would stop, and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], spare 4" }
+    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], spare 5" }
   - name: only the forgotten instance is stopped, in the region of the anomaly
     people: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [tag, stop],
@@ -64,3 +68,7 @@ cases:
     answers: { cost-unexplained: [ { holds: true }, { holds: false } ] }
     people: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
+  - name: without GuardDuty a person decides
+    answers: { detectors: { error: denied } }
+    people: [ { at: contain, by: hanako, approve: true } ]
+    expect: { outcome: done, asked: [contain], ran: [tag, stop] }

@@ -4,11 +4,12 @@ category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
   Says what costs more. If a person agrees, it tags and stops up to 20 instances that began with the anomaly, and caps
-  a group that you name. It spares nodes, members of groups, and what is tagged as production or tasuki:keep. Three days
-  later it looks again. Other services, deleting, budgets and commitments are left to a person.
+  a group that you name. It spares nodes, members of groups, old instances that were only started again, and what is
+  tagged as production or tasuki:keep. Three days later it looks again. Other services, deleting, budgets and
+  commitments are left to a person.
 symptoms: [AWS bill jumps, forgotten test instances, Auto Scaling runs away]
 target: account
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - cost-unexplained: { anomaly: "${params.anomaly}", payer: "${params.payer.orValue(target.name)}" }
 parameters:
   anomaly: { type: string, default: "", max: 100, description: Its id; empty for the largest of two weeks }
@@ -64,7 +65,7 @@ decide:
       message: >-
         ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would stop [${vars.names}], spare
         ${steps.suspects.spared} and cap [${params.group.orValue("")}]. Severe findings of GuardDuty:
-        ${steps.suspects.threats}. Look at who started them, and ask whether they are needed.
+        ${steps.suspects.threats} (?: not read). Look at who started them, and ask whether they are needed.
   - assert: size(vars.ids) <= 20
     message: ${size(vars.ids)} instances were found, and a run stops 20 at most. Choose some with "only".
 
@@ -74,10 +75,13 @@ act:
     run: group-cap
     with: { group: "${params.group.value()}", region: "${vars.region}" }
   - id: contain
+    title: Tag and stop the instances
     when: size(vars.ids) > 0
     gate: >-
       Stop ${size(vars.ids)} instances, for ${vars.dollars} USD too much since ${vars.day}? EBS volumes stay; memory,
-      local disks and addresses that are not elastic are lost. ${vars.names}
+      local disks and addresses that are not elastic are lost.
+      Severe findings of GuardDuty: ${steps.suspects.threats} (? means that it is off or unreadable: if this is an
+      attack, stopping destroys evidence). ${vars.names}
     lock: cost
     steps:
       - id: tag
@@ -87,6 +91,7 @@ act:
                 params: { resources: "${vars.ids}", tags: [ { key: "tasuki:stopped-by", value: "${run.id}" } ] } }
         undo:
           - id: untag
+            title: Remove the tag of this run
             action: aws.call
             with: { service: ec2, operation: DeleteTags, region: "${vars.region}",
                     params: { resources: "${vars.ids}", tags: [ { key: "tasuki:stopped-by" } ] } }

@@ -14,6 +14,7 @@ parameters.kind: 識別子の種類
 parameters.region: 空なら対象のリージョン。global では切り替え先
 parameters.heir: 昇格するリーダー。空なら最適なもの
 parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）
+parameters.despite: フェイルオーバーを止めずに許容する状態（unknown-lag、no-backup、pending-change）。承認者に表示
 parameters.allowDataLoss: データ損失を許容（global でプライマリのリージョンが停止している場合）
 parameters.alarm: 障害を示す CloudWatch アラーム
 parameters.steady: 最後に available を保つべき時間
@@ -21,6 +22,7 @@ parameters.probeSchema: 書き込みを試すデータベース。空なら試�
 parameters.probeHost: アプリケーションの接続先（プロキシ経由の場合）
 parameters.probeLogin: 書き込み確認用のユーザーとパスワード
 global.title: 承認後にグローバルデータベースを ${params.region} へ切り替えて終了
+despiteKnown.message: despite が [${params.despite.join(", ")}] です。unknown-lag、no-backup、pending-change から指定してください。
 events.evidence: 直近 2 時間の RDS イベント
 finish-1.message: ${steps.db.name} はすでに ${steps.db.status} です。5 分後に再確認してください。
 assert-1.message: ${steps.db.name} は ${steps.db.status} です。レプリカでも同じ問題が起きるため、原因を解消してください。
@@ -31,12 +33,14 @@ assert-3.message: >-
 finding.message: >-
   ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
   実行すると ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms、-1 は不明、許容値 ${params.maxLagMillis}）へフェイルオーバーします。
+  遅延が不明、直近のバックアップがない、保留中の変更がある場合は、despite で指定しない限り停止します。
   直近のイベント: ${steps.events.last}。
   AWS の障害情報: ${size(steps.around.awsIssues)} 件。
   負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。
 failover.title: ${steps.db.name} を ${steps.db.heir} へフェイルオーバー
 failover.gate: >-
-  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms）へフェイルオーバーしますか？
+  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms、-1 は不明）へフェイルオーバーしますか？
   すべての接続が切れ、実行中のトランザクションはロールバックされます。
+  許容するリスク: [${params.despite.join(", ")}]。
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。

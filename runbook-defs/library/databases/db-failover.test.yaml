@@ -69,6 +69,7 @@ cases:
     answers: { db/cluster: { dbClusters: [ { status: failing-over } ] } }
     expect: { outcome: no-action, ran: [] }
   - name: the guard refuses a reader that has fallen behind
+    params: { despite: [unknown-lag] }
     answers: { db-has-heir/db/lag: { found: true, value: 5001 } }
     people:
       - { at: failover, by: hanako, approve: true }
@@ -112,3 +113,46 @@ cases:
     alert: { source: eventbridge, name: RDS DB Instance Event, account: "111122223333", region: eu-west-1,
              detail: { EventCategories: [failure], SourceIdentifier: orders } }
     expect: { starts: { start: propose, params: { database: orders, kind: instance, region: eu-west-1 } } }
+  - name: unknown lag stops it unless that is accepted
+    params: { despite: [no-backup, pending-change] }
+    answers:
+      db-has-heir/db/lag: { found: false }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
+    expect: { outcome: aborted, ran: [] }
+  - name: a missing backup stops it unless that is accepted
+    params: { despite: [unknown-lag, pending-change] }
+    answers:
+      db-has-heir/db/cluster:
+        dbClusters:
+          - { status: available,
+              dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
+    expect: { outcome: aborted, ran: [] }
+  - name: a pending modification stops it unless that is accepted
+    params: { despite: [unknown-lag, no-backup] }
+    answers:
+      db-has-heir/db/cluster:
+        dbClusters:
+          - { status: available, latestRestorableTime: now, pendingModifiedValues: { engineVersion: "17.2" },
+              dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
+    people:
+      - { at: failover, by: hanako, approve: true }
+      - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
+    expect: { outcome: aborted, ran: [] }
+  - name: it fails over despite what is accepted
+    params: { despite: [unknown-lag, no-backup, pending-change] }
+    answers:
+      db-has-heir/db/lag: { found: false }
+      db-has-heir/db/cluster:
+        dbClusters:
+          - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
+              dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
+    people: [ { at: failover, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [failover/promote] }
+  - name: a misspelled risk is refused
+    params: { despite: [lag] }
+    expect: { outcome: refused, ran: [], message: takes only unknown-lag }

@@ -8,7 +8,7 @@ summary: >-
   by themselves; one that is stuck is left to a person.
 symptoms: [database does not answer, writer hangs, database connections time out]
 target: account
-premise:                                  # else there is nothing to do, also once people have agreed
+premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
   database: { type: name, description: Its identifier in RDS }
@@ -16,6 +16,8 @@ parameters:
   region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
   heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best }
   maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind }
+  despite: { type: list, of: string, default: [], max: 3,
+             description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
   allowDataLoss: { type: bool, default: false, description: For a global database whose primary region is down }
   alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
   steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long it must be available at the end }
@@ -53,6 +55,9 @@ steps:
     with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
 
   # Look.
+  - id: despiteKnown
+    assert: params.despite.all(word, word in ["unknown-lag", "no-backup", "pending-change"])
+    message: '"despite" is [${params.despite.join(", ")}], but takes only unknown-lag, no-backup and pending-change.'
   - { id: around, run: preflight, with: { service: RDS } }
   - id: db
     run: db-state
@@ -90,6 +95,7 @@ steps:
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
         ${steps.db.heir}, which is ${steps.db.lagMillis} ms behind (-1: unknown; allowed: ${params.maxLagMillis}).
+        Unknown lag, no recent backup or a pending modification stop it, unless "despite" names them.
         Last event: ${steps.events.last}. Open issues of AWS: ${size(steps.around.awsIssues)}.
         Look at slow queries and long transactions first: load follows the writer.
 
@@ -97,12 +103,13 @@ steps:
   - id: failover
     title: Fail ${steps.db.name} over to ${steps.db.heir}
     gate: >-
-      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagMillis} ms behind)?
-      All connections break, and open transactions are rolled back.
+      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagMillis} ms behind; -1: unknown)?
+      All connections break, and open transactions are rolled back. Risks accepted: [${params.despite.join(", ")}].
     lock: database/${steps.db.name}
     guards:                               # same writer, little lag, a backup, no modification pending
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-                       heir: "${steps.db.heir}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}" }
+                       heir: "${steps.db.heir}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
+                       despite: "${params.despite}" }
     run: db-promote
     with:
       database: ${steps.db.name}

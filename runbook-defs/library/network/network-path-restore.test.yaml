@@ -116,7 +116,7 @@ cases:
     expect: { outcome: refused, ran: [], message: "so not [in tcp 22 22 ::/0]" }
   - name: without a record nothing is guessed
     answers: { past: { error: invalid } }
-    expect: { outcome: refused, ran: [], message: has no record }
+    expect: { outcome: refused, ran: [], message: "AWS Config cannot be read, or has no record of sg-0123abcd" }
   - name: no rule of that port is lost
     params: { only: "3306" }
     expect: { outcome: no-action, ran: [] }
@@ -129,3 +129,9 @@ cases:
              labels: { eventName: DeleteRoute, eventSource: ec2.amazonaws.com },
              detail: { eventTime: "2026-01-05T08:01:00Z", requestParameters: { routeTableId: rtb-0123abcd } } }
     expect: { starts: { start: propose, params: { resource: rtb-0123abcd, goodAt: "2026-01-05T08:00:00Z" } } }
+  - name: after a no, an earlier rule of a group waits for an order
+    people:
+      - { at: each.0/permission/inbound, by: hanako, approve: true }
+      - { at: each.1/permission/outbound, by: hanako, approve: false, reason: too wide }
+      - { at: each.0/permission/inbound/undo, by: taro, choose: retry, reason: revoke it }
+    expect: { ran: [each.0/permission/inbound], undone: [each.0/permission/inbound] }

@@ -4,13 +4,14 @@ category: network
 owner: "@platform-sre"
 summary: >-
   Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Puts back
-  what is missing, then removes new denials of an ACL. It asks for each rule; a no undoes the earlier ones. Other new
-  rules stay. NetworkPolicies, and finding the resource that blocks a path, are left to a person.
+  what is missing, then removes new denials of an ACL. It asks for each rule; after a no, earlier routes and ACL
+  entries are undone, and earlier rules of a group are revoked only on a person's order. Other new rules stay.
+  NetworkPolicies, and finding the resource that blocks a path, are left to a person.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
 target: account
-max-duration: 45m
+max-duration: 45m                         # waits, holds and waiting for people do not count
 lock: network/${params.resource}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - network-drifted: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
                        region: "${params.region}" }
 parameters:
@@ -53,9 +54,7 @@ preflight:
 decide:
   - assert: steps.drift.recorded
     message: >-
-      action: aws.call
-      with: { service: Config, operation: cannot,
-              params: be read, or has no record of ${params.resource} at ${params.goodAt}. }
+      AWS Config cannot be read, or has no record of ${params.resource} at ${params.goodAt}.
       Restore it by hand from CloudTrail; its last change: ${steps.changes.latest}.
   - set:
       rules: steps.drift.lost + steps.drift.denials    # adding comes before removing

@@ -32,7 +32,15 @@ deny.title: ${steps.who.name} の全操作を拒否
 deny.gate: '${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。実行された操作: [${steps.did.changes}]。'
 finish-2.message: ${steps.who.arn} のセッションと他の認証情報はまだ使えます。
 finish-3.message: 'まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。'
+unwatched.message: >-
+  ${steps.who.arn} の既存セッションは拒否されますが、ロール全体の呼び出しは監視していません。
+  漏えい経路を塞ぎ、新しいセッション・引き受けたロール・作成した認証情報を証跡のログで確認してください。
+unsure.message: >-
+  ${steps.who.arn} ${params.key} は遮断しましたが、別のアクセス手段が残っている可能性があります。
+  アクセス手段を得る操作: [${vars.otherAccess}]。
+  履歴を読み切れなかったリージョン: [${vars.unread}]。
+  該当するロールとユーザーを特定し、それぞれ封じ込めてください。
 finish-4.message: >-
   ${steps.who.arn} ${params.key} を封じ込めました。
   漏えい経路を塞ぎ、[${steps.did.changes}] などの操作を全リージョンで確認してください。
-  監視しきれなかったリージョン: [${steps.later.unread.orValue("*")}]。
+  参照したのは ${params.region == "" ? target.region : params.region} と us-east-1 だけです。

@@ -8,6 +8,7 @@ given:
     did/regions.0/calls: { events: [ { eventName: RunInstances,
                            cloudTrailEvent: '{"sourceIPAddress": "203.0.113.9"}' } ] }
     later/regions.0/calls: { events: [ { eventName: RunInstances, cloudTrailEvent: '{"errorCode": "AccessDenied"}' } ] }
+    meanwhile/regions.0/calls: {}
     access-key-active/keys: { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
     identity-untouchable/caller: { account: "111122223333", arn: "arn:aws:sts::111122223333:assumed-role/tasuki/run" }
     inactive: { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
@@ -37,7 +38,7 @@ cases:
   - name: the sessions of a role are revoked
     params: { identity: role/api, key: "" }
     people: [ { at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true } ]
-    expect: { outcome: done, ran: [revoke] }
+    expect: { outcome: handed-over, ran: [revoke], message: was not watched }
   - name: an undo frees user and key only on a person's order
     params: { denyAll: true }
     answers: { simulated: { error: denied } }
@@ -73,7 +74,7 @@ cases:
     expect: { outcome: refused, ran: [], message: belongs to ci }
   - name: root is left to a person
     params: { identity: root }
-    expect: { outcome: handed-over, ran: [] }
+    expect: { outcome: handed-over, ran: [], message: call AWS Support. In Identity Center }
   - name: somebody deactivates the key while people think
     answers: { access-key-active: [ { holds: true }, { holds: false } ] }
     people: [ { at: deactivate, by: hanako, approve: true } ]
@@ -82,3 +83,22 @@ cases:
     alert: { source: health, name: AWS_RISK_CREDENTIALS_EXPOSED, account: "111122223333",
              labels: { entity: AKIAIOSFODNN7EXAMPLE } }
     expect: { starts: { start: propose, params: { key: AKIAIOSFODNN7EXAMPLE } } }
+  - name: a role that the key assumed is handed over
+    answers: { did/regions.0/calls: { events: [ { eventName: AssumeRole, cloudTrailEvent: "{}" } ] } }
+    people: [ { at: deactivate, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [deactivate], message: "[AssumeRole]" }
+  - name: a session that was made while people decided is handed over
+    answers: { meanwhile/regions.0/calls: { events: [ { eventName: GetSessionToken, cloudTrailEvent: "{}" } ] } }
+    people: [ { at: deactivate, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [deactivate], message: "[GetSessionToken]" }
+  - name: a watch that fails is handed over
+    answers: { later/regions.0/calls: { error: denied } }
+    people: [ { at: deactivate, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [deactivate], message: "not fully read: [us-east-1]" }
+  - name: a denial of the user also contains their federation token
+    answers: { did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] } }
+    people:
+      - { at: deactivate, by: hanako, approve: true }
+      - { at: deny, by: hanako, approve: true }
+      - { at: deny, by: taro, approve: true }
+    expect: { outcome: done, ran: [deactivate, deny], message: is contained }

@@ -9,8 +9,8 @@ summary: >-
   us-east-1 among the account's regions; where it cannot see all that a user did, it asks to deny everything.
 symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
 target: account
-max-duration: 6h
-premise:
+max-duration: 6h                          # waits, holds and waiting for people do not count
+premise:                                  # checked again after approval; if false, the run ends
   - access-key-active: { key: "${params.denyAll ? '' : params.key}" }
 parameters:
   identity: { type: string, default: "", pattern: "(root|(user|role)/[A-Za-z0-9+=,.@_-]{1,64})?",
@@ -46,9 +46,7 @@ preflight:
       outcome: handed-over
       message: >-
         No IAM policy can be put on ${params.identity}. For root, change password and MFA, deactivate its keys and call
-        action: aws.call
-        with: { service: Support., operation: In,
-                params: Identity Center, disable the user, end their sessions and deny them in the permission set. }
+        AWS Support. In Identity Center, disable the user, end their sessions and deny them in the permission set.
   - { id: who, run: identity-state, with: { identity: "${params.identity}", key: "${params.key}" } }
   - id: did
     run: identity-activity
@@ -116,8 +114,32 @@ verify:
             since: "${min([vars.contained + duration('1m'), vars.contained + params.watch])}", region: "${params.region}" }
   - when: size(steps.later.succeeded.orValue([])) > 0
     finish: { outcome: handed-over, message: "Calls still succeed: ${steps.later.succeeded.orValue([]).join(', ')}." }
+  - id: unwatched
+    when: steps.who.isRole
+    finish:
+      outcome: handed-over
+      message: >-
+        The old sessions of ${steps.who.arn} are denied, but the role as a whole was not watched. Close the leak, and
+        search the trail's logs for new sessions, for roles that it assumed and for credentials that it made.
+  - id: meanwhile                         # it still worked while people decided, and CloudTrail shows calls late
+    run: identity-activity
+    with: { key: "${vars.denyAll ? '' : params.key}", arn: "${steps.who.arn}", region: "${params.region}",
+            since: "${run.started - duration('1h')}" }
+  - set:
+      otherAccess: >-
+        distinct(steps.did.otherAccess + steps.meanwhile.otherAccess + steps.meanwhile.succeeded
+        .filter(call, !vars.denyAll && call in ["GetSessionToken", "GetFederationToken"])).join(", ")
+      unread: >-
+        distinct([steps.did.unread, steps.meanwhile.unread, steps.later.unread.orValue("")]).filter(r, r != "").join(", ")
+  - id: unsure
+    when: vars.otherAccess != "" || vars.unread != ""
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.who.arn} ${params.key} is blocked, but other access may remain. Calls that give access:
+        [${vars.otherAccess}]. Regions not fully read: [${vars.unread}]. Find those roles and users, and contain each.
   - finish:
       outcome: done
       message: >-
         ${steps.who.arn} ${params.key} is contained. Close the leak, and review what it did in all regions, such as
-        [${steps.did.changes}]. Regions not fully watched: [${steps.later.unread.orValue("*")}].
+        [${steps.did.changes}]. Only ${params.region == "" ? target.region : params.region} and us-east-1 were read.

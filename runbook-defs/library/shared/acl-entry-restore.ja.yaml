@@ -11,3 +11,6 @@ replace.title: エントリを ${params.rule} に変更
 replace.gate: '${params.acl} の「${vars.other[0]}」を「${params.rule}」に置き換えますか？直近の変更: ${params.change}。'
 remove.title: エントリ ${params.rule} を削除
 remove.gate: '${params.acl} から「${params.rule}」を削除しますか？攻撃を遮断するためのエントリかもしれません。直近の変更: ${params.change}。'
+takeOut.title: 復元したエントリを削除
+setBack.title: エントリを実行前の内容に戻す
+putBack.title: 削除した拒否エントリを戻す

@@ -25,6 +25,7 @@ steps:
     with: { service: ec2, operation: CreateNetworkAclEntry, region: "${params.region}", params: "${vars.entries[0]}" }
     undo:
       - id: takeOut
+        title: Remove the restored entry
         action: aws.call
         with: { service: ec2, operation: DeleteNetworkAclEntry, region: "${params.region}", params: "${vars.place}" }
   - id: replace
@@ -35,6 +36,7 @@ steps:
     with: { service: ec2, operation: ReplaceNetworkAclEntry, region: "${params.region}", params: "${vars.entries[0]}" }
     undo:
       - id: setBack
+        title: Set the entry back
         action: aws.call
         with: { service: ec2, operation: ReplaceNetworkAclEntry, region: "${params.region}",
                 params: "${vars.entries[1]}" }
@@ -46,6 +48,7 @@ steps:
     with: { service: ec2, operation: DeleteNetworkAclEntry, region: "${params.region}", params: "${vars.place}" }
     undo:
       - id: putBack
+        title: Put the denial back
         action: aws.call
         with: { service: ec2, operation: CreateNetworkAclEntry, region: "${params.region}",
                 params: "${vars.entries[0]}" }

@@ -18,7 +18,9 @@ steps:
           - { name: instance-state-name, values: [running] }
           - { name: instance-type, values: "${params.usage.filter(u, u.contains('Usage:')).map(u, u.split(':')[1])}" }
     evidence: The running instances of the types that cost more
-    keep:                                 # spared: what cannot be stopped, would be replaced, is production or is to stay
+    # Spared: what cannot be stopped, would be replaced, is production, is to stay, or is old. Each start resets
+    # launchTime, so the age is that of the primary network interface's attachment.
+    keep:
       recent: >-
         flatten(result.reservations.map(r, r.instances)).filter(i, i.launchTime >= params.since).map(i, {
         "id": i.instanceId,
@@ -26,7 +28,8 @@ steps:
         "group": i.tags.filter(t, t.key == "aws:autoscaling:groupName").map(t, t.value).join(""),
         "spared": string(i.instanceLifecycle != "" || i.rootDeviceType != "ebs" || i.tags.exists(t,
         t.key.matches("^(aws:(autoscaling|ec2:fleet|eks|elasticmapreduce)|kubernetes.io/|karpenter|tasuki:(keep|protected))")
-        || (t.key.matches("(?i)env|stage") && t.value.matches("(?i)^(prod|prd|live)"))))})
+        || (t.key.matches("(?i)env|stage") && t.value.matches("(?i)^(prod|prd|live)")))
+        || i.networkInterfaces.exists(n, n.attachment.deviceIndex == 0 && n.attachment.attachTime < params.since))})
   - set: { recent: "steps.running.recent.orValue([])" }
   - when: size(vars.recent) > 0
     on-failure: continue                  # GuardDuty is optional

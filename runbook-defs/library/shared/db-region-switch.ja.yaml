@@ -11,8 +11,10 @@ finding.message: >-
   ライターは ${steps.regions.writer} です。
   実行すると ${steps.regions.heir}（遅延 ${steps.behind.millis} ms）を昇格します。
   アプリケーションから到達できるか、エンジンのバージョンが同じかを確認してください。
+switchover.title: データを失わずに ${params.region} へ切り替え
 switchover.gate: ${steps.regions.heir} をライターにしますか？同期（遅延 ${steps.behind.millis} ms）が終わるまで書き込みは止まります。
 switchover.undo: 切り戻しは別の実行で行います。
+force.title: 未反映の書き込みを破棄して ${params.region} へフェイルオーバー
 force.gate: 未反映の書き込み（遅延 ${steps.behind.millis} ms）を失っても ${steps.regions.heir} をライターにしますか？
 force.undo: 未反映の書き込みは失われます。
 switched.evidence: 切り替え後のメンバー

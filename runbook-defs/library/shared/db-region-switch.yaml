@@ -36,6 +36,7 @@ steps:
   - lock: database/${params.database}
     steps:
       - id: switchover
+        title: Switch to ${params.region} without losing writes
         when: "!params.allowDataLoss"
         gate: Make ${steps.regions.heir} the writer? Writes pause until it has caught up (${steps.behind.millis} ms).
         action: aws.call
@@ -44,6 +45,7 @@ steps:
                           targetDbClusterIdentifier: "${steps.regions.heir}" } }
         undo: { none: Switching back is a new run. }
       - id: force
+        title: Fail over to ${params.region} and lose unreplicated writes
         when: params.allowDataLoss
         gate: Make ${steps.regions.heir} the writer, and lose the writes that it lacks (${steps.behind.millis} ms)?
         action: aws.call

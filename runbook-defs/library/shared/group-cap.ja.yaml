@@ -8,3 +8,4 @@ lower.title: ${params.group} の最大数を ${steps.sizes.desired} に変更
 lower.gate: >-
   ${params.group} の最大数を ${steps.sizes.most} から現在の ${steps.sizes.desired} に下げますか？
   この確認の後に増えた分は終了されます。
+raise.title: グループの最大台数を元に戻す

@@ -26,6 +26,7 @@ steps:
             params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.desired}" } }
     undo:
       - id: raise
+        title: Set the group's maximum size back
         action: aws.call
         with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
                 params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.most}" } }

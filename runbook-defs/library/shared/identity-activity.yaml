@@ -41,4 +41,7 @@ outputs:
   addresses: >-
     chunks(distinct(flatten(steps.regions.map(r, r.steps.calls.addresses.orValue([])))), [10])[?0].orValue([]).join(", ")
   madeCredentials: vars.succeeded.exists(call, call.matches("^Get(Session|Federation)Token|^CreateAccessKey|eLoginProfile"))
+  otherAccess: >-                         # a denial on a user covers their session and federation tokens, but not these
+    vars.succeeded.filter(call, call.matches("^AssumeRo|^Create(AccessKey|User|Role|ServiceSpecificCredential)$")
+    || call in ["CreateLoginProfile", "UpdateLoginProfile", "UpdateAssumeRolePolicy"])
   unread: steps.regions.filter(r, !r.steps.calls.whole.orValue(false)).map(r, r.item).join(", ")

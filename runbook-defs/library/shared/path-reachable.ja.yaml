@@ -6,3 +6,7 @@ parameters.destination: 宛先のインスタンス・ENI・ゲートウェイ
 parameters.port: 宛先のポート
 parameters.region: リージョン。空なら対象のリージョン
 verdict.evidence: 経路の分析結果
+path.title: Reachability Analyzer のパスを作成
+analysis.title: パスの分析を開始
+dropAnalysis.title: 分析を削除
+dropPath.title: Reachability Analyzer のパスを削除

@@ -9,6 +9,7 @@ parameters:
 steps:
   - steps:
       - id: path
+        title: Make a path in Reachability Analyzer
         action: aws.call
         with:
           service: ec2
@@ -21,6 +22,7 @@ steps:
             protocol: tcp
         keep: { id: result.networkInsightsPath.networkInsightsPathId }
       - id: analysis
+        title: Start the analysis of the path
         action: aws.call
         with: { service: ec2, operation: StartNetworkInsightsAnalysis, region: "${params.region}",
                 params: { networkInsightsPathId: "${steps.path.id}" } }
@@ -38,11 +40,13 @@ steps:
         within: 10m
     finally:
       - id: dropAnalysis
+        title: Delete the analysis
         when: steps.analysis.hasValue()
         action: aws.call
         with: { service: ec2, operation: DeleteNetworkInsightsAnalysis, region: "${params.region}",
                 params: { networkInsightsAnalysisId: "${steps.analysis.id.value()}" } }
       - id: dropPath
+        title: Delete the path in Reachability Analyzer
         when: steps.path.hasValue()
         action: aws.call
         with: { service: ec2, operation: DeleteNetworkInsightsPath, region: "${params.region}",

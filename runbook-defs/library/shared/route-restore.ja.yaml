@@ -9,3 +9,5 @@ create.title: ルート ${params.rule} を追加
 create.gate: '${params.table} の全サブネットに「${params.rule}」を追加しますか？直近の変更: ${params.change}。'
 replace.title: ルートを ${params.rule} に変更
 replace.gate: '${params.table} の「${vars.other[0]}」を「${params.rule}」に置き換えますか？直近の変更: ${params.change}。'
+takeOut.title: 復元したルートを削除
+setBack.title: ルートを実行前の内容に戻す

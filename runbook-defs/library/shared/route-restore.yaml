@@ -30,6 +30,7 @@ steps:
     with: { service: ec2, operation: CreateRoute, region: "${params.region}", params: "${vars.routes[0]}" }
     undo:
       - id: takeOut
+        title: Remove the restored route
         action: aws.call
         with: { service: ec2, operation: DeleteRoute, region: "${params.region}", params: "${vars.place}" }
   - id: replace
@@ -40,5 +41,6 @@ steps:
     with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[0]}" }
     undo:
       - id: setBack
+        title: Set the route back
         action: aws.call
         with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[1]}" }

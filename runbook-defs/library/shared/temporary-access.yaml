@@ -15,16 +15,19 @@ steps:
   - assert: failure.existing == "not-found"    # else the end would remove what was there before
     message: ${params.role} has an access entry already, or the access entries of the cluster cannot be read.
   - id: lend
+    title: Lend the role access to the cluster
     gate: Make ${params.role} administrator of ${target.name} for ${params.period}?
     lock: access/${params.role}
     on-failure: undo                      # a held run would keep the access open
     steps:
       - id: entry
+        title: Make an access entry for the role
         action: aws.call
         with: { service: eks, operation: CreateAccessEntry,
                 params: { clusterName: "${target.eks}", principalArn: "${params.role}" } }
         undo: { none: The entry is removed at the end in any case. }
       - id: grant
+        title: Make the role administrator of the cluster
         action: aws.call
         with:
           service: eks
@@ -50,6 +53,7 @@ steps:
         on-timeout: continue
     finally:
       - id: revoke
+        title: Delete the role's access entry
         when: state.entry == "done"
         action: aws.call
         with: { service: eks, operation: DeleteAccessEntry,

@@ -36,7 +36,8 @@ steps:
         isMultiRegionTrail: ${optional.ofNonZeroValue("one-region" in params.faults)}
         includeGlobalServiceEvents: ${optional.ofNonZeroValue("one-region" in params.faults)}
     undo: { none: Recording is never reduced again. }
-  - id: start                             # after a new trail or bucket, people are asked again
+  # An approval of StartLogging rests on the trail's bucket. If that is another by now, the caller's gate asks again.
+  - id: start
     title: Start the trail
     when: params.faults.exists(f, f in ["trail-deleted", "trail-stopped"])
     action: aws.call

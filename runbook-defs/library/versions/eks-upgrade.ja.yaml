@@ -5,10 +5,11 @@ summary: >-
   各段階で承認を求め、強制ドレインと切り戻しは行いません。
   同じバージョンで再実行すると続きから進みます。
   バックアップ、ロールバック、Karpenter・Fargate・独自 AMI のノードは手動で対応します。
+  正常性を確認するのは Deployment だけで、StatefulSet と DaemonSet は確認しません。
 symptoms.1: Kubernetes のサポート終了が近い
 symptoms.2: ノードがコントロールプレーンより古い
 symptoms.3: アップグレードの時期が来た
-parameters.version: 目標のバージョン。診断で省略すると次のバージョン
+parameters.version: 更新先のバージョン。省略すると、診断では次のマイナーバージョンを調べる
 parameters.backup: 取得済みバックアップの名前。承認者に表示
 parameters.nodegroups: 更新するノードグループと順序。省略するとすべて
 parameters.soak: ノード更新前にワークロードが正常を保つべき時間
@@ -23,6 +24,7 @@ finding.message: >-
   ${vars.version} への阻害要因: [${vars.obstacles}]。
   阻害要因がなければ、コントロールプレーン、アドオン [${vars.addons}]、ノードグループ [${vars.groups.join(", ")}] を更新します。
   EKS の警告 [${steps.audit.warnings.join(", ")}]、独自に導入したコントローラー、EKS が AMI を提供しないグループ [${steps.audit.groupsByHand.join(", ")}] を確認してください。
+  停止中の Deployment: [${vars.down}]。
 assert-3.message: 更新するには version と、取得済みの backup を指定してください。
 assert-4.message: '先に阻害要因を解消してください: ${vars.obstacles}。'
 controlPlane.title: コントロールプレーンを ${vars.version} に更新
@@ -30,17 +32,26 @@ controlPlane.gate: >-
   ${target.name} を ${steps.cluster.version} から ${vars.version} に更新しますか？
   バックアップ: ${params.backup}。
   EKS の警告: [${steps.audit.warnings.join(", ")}]。
-controlPlane.undo: 7 日以内なら手動でロールバックできます。先にノードを戻します。
-addons.gate: ${vars.addons} に更新しますか？クラスター内で変更した設定は保持します。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+controlPlane.undo: 7 日以内で EKS のチェックに通れば、手動でロールバックできます。先にノードを戻します。
+addons.title: アドオンを更新
+addons.gate: >-
+  ${vars.addons} に更新しますか？クラスター内で変更した設定は保持します。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
 update.title: ${addon.name} を ${addon.to} に更新
 update.undo: 旧バージョンは新しいコントロールプレーンに適合しません。
 soak.title: Pod の過半数を失う Deployment が増えないことを確認
 replace.title: ${group} のノードを入れ替え
-replace.gate: ${group} の全ノードをドレインし、${vars.version} に入れ替えますか？
+replace.gate: >-
+  ${group} の全ノードをドレインし、${vars.version} に入れ替えますか？
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
 replace.undo: 旧ノードは戻せません。
 recovered.title: 新しいノードで Deployment が稼働するまで確認
 left.title: 目標のバージョンでないノードを確認
 finish-1.message: >-
   ${target.name} は ${vars.version} になりました。
   手動で入れ替えるノードは残り ${steps.left.count} 台です。
-  ロールバックできるのはコントロールプレーンの更新から 7 日間です。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+  コントロールプレーンは更新から 7 日以内なら 1 バージョン戻せます。
+  条件は、クラスターが ACTIVE で、ノードとアドオンが旧バージョンに適合し、ロールバックのインサイトに問題がないことです。
+  旧バージョンはサポート期間内に限られ、延長サポート中ならアップグレードポリシー EXTENDED が必要です。

@@ -34,12 +34,15 @@ cases:
       - { at: groups.0/replace, by: hanako, approve: true }
       - { at: groups.0/replace, by: taro, approve: true }
     expect: { outcome: done, ran: [controlPlane, addons.0/update, groups.0/replace], message: "to replace: 1" }
-  - name: a second start goes on with the nodes
-    answers: { cluster: { cluster: { version: "1.34", status: ACTIVE } }, addonNames: {} }
+  - name: a second start goes on with the nodes, and names what is down already
+    answers:
+      cluster: { cluster: { version: "1.34", status: ACTIVE } }
+      addonNames: {}
+      before: { items: [ { namespace: shop, name: api, uid: u1, replicas: 3 } ] }
     people:
       - { at: groups.0/replace, by: hanako, approve: true }
       - { at: groups.0/replace, by: taro, approve: true }
-    expect: { outcome: done, ran: [groups.0/replace] }
+    expect: { outcome: done, ran: [groups.0/replace], message: "down before this run [shop/api]" }
   - name: no version is skipped
     params: { version: "1.35" }
     expect: { outcome: refused, ran: [], message: the next is 1.34 }

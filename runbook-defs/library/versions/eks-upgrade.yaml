@@ -6,14 +6,16 @@ summary: >-
   Looks for obstacles, then updates the control plane, the add-ons that need it, and the managed node groups one by
   one. It asks before each part, never forces a drain, and undoes nothing. Start it again with the same version to go
   on. The backup, a rollback, and nodes of Karpenter, Fargate or your own images are left to a person.
+  It checks the health of Deployments, but not of StatefulSets and DaemonSets.
 symptoms: [Kubernetes version is near its end of support, nodes are older than the control plane, upgrade is due]
 target: cluster
-max-duration: 24h
+max-duration: 24h                         # waits, holds and waiting for people do not count
 lock: [ control-plane, { everywhere: eks-upgrade } ]    # one cluster at a time
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - eks-behind: { version: "${params.version.orValue('')}" }
 parameters:
-  version: { type: string, optional: true, pattern: "1[.][0-9]{2}", description: To reach; a diagnosis takes the next }
+  version: { type: string, optional: true, pattern: "1[.][0-9]{2}",
+             description: "The version to upgrade to. Without it, a diagnosis looks at the next minor version" }
   backup: { type: string, default: "", max: 200, description: Names the backup that you made; approvers see it }
   nodegroups: { type: list, of: string, optional: true, description: Only these and in this order; else all }
   soak: { type: duration, default: 1h, min: 5s, max: 4h, description: How long workloads must be well before the nodes }
@@ -41,12 +43,17 @@ preflight:
     title: Deployments that are down already
     action: kubernetes.list
     with: { kind: Deployment, limit: 5000 }
-    keep: { down: "result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.uid)" }
+    keep:                                 # an earlier start may have broken them, so each gate names them
+      down: result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.uid)
+      names: result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.namespace + "/" + d.name)
 
 decide:
   - set:
       groups: params.nodegroups.orValue(steps.audit.groups).filter(g, g in steps.audit.groups)
       addons: steps.audit.addons.map(a, a.name + " " + a.to).join(", ")
+      down: >-
+        chunks(steps.before.names, [10])[?0].orValue([]).join(", ")
+        + (size(steps.before.names) > 10 ? " +" + string(size(steps.before.names) - 10) : "")
       obstacles: (steps.cluster.issues + steps.audit.insightErrors + steps.audit.obstacles).join(", ")
   - id: finding
     when: run.mode == "diagnose"
@@ -57,6 +64,7 @@ decide:
         would update the control plane, the add-ons [${vars.addons}] and the node groups [${vars.groups.join(", ")}].
         Look at the warnings of EKS [${steps.audit.warnings.join(", ")}], at controllers that you installed yourself,
         and at the groups that EKS has no image for [${steps.audit.groupsByHand.join(", ")}].
+        Deployments that are down: [${vars.down}].
   - assert: params.version.hasValue() && params.backup != ""    # so that a second start is no second upgrade
     message: To upgrade, give "version" and name the "backup" that you made.
   - assert: vars.obstacles == ""
@@ -71,12 +79,16 @@ act:
         gate: >-
           Upgrade ${target.name} from ${steps.cluster.version} to ${vars.version}? Backup: ${params.backup}.
           Warnings of EKS: [${steps.audit.warnings.join(", ")}].
+          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
         action: aws.eks.update-cluster
         with: { cluster: "${target.eks}", version: "${vars.version}" }
-        undo: { none: A person can have EKS roll it back within seven days; nodes go back first. }
+        undo: { none: "Only a person can roll back: within seven days, nodes first, and if the checks of EKS pass." }
       - id: addons
+        title: Update the add-ons
         when: size(steps.audit.addons) > 0
-        gate: Update ${vars.addons}? Settings that were changed in the cluster are kept.
+        gate: >-
+          Update ${vars.addons}? Settings that were changed in the cluster are kept.
+          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
         foreach: { in: steps.audit.addons, as: addon }
         steps:
           - id: update
@@ -99,7 +111,9 @@ act:
         steps:
           - id: replace
             title: Replace the nodes of ${group}
-            gate: Drain and replace all nodes of ${group} with ${vars.version}?
+            gate: >-
+              Drain and replace all nodes of ${group} with ${vars.version}?
+              Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
             action: aws.eks.update-nodegroup
             with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${vars.version}" }
             undo: { none: The old nodes are gone. }
@@ -121,4 +135,7 @@ verify:
       outcome: done
       message: >-
         ${target.name} has ${vars.version}. Nodes that are left for you to replace: ${steps.left.count}.
-        A rollback is possible for seven days from the update of the control plane.
+        Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
+        EKS can roll the control plane back one version within seven days of its update, if the cluster is ACTIVE, nodes
+        and add-ons fit the old version again, and the rollback insights pass. The old version must still be supported;
+        in extended support it needs the upgrade policy EXTENDED.

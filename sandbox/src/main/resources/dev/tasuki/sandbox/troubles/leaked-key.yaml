@@ -2,6 +2,7 @@ runbook: compromised-identity-contain
 story:
   en: The access key of a build user has leaked, and a stranger has made a session with it.
   ja: ビルド用ユーザーのアクセスキーが漏えいし、第三者がそのキーでセッションを作成しました。
+configuration: { accounts: { prod: { regions: [us-east-1] } } }    # added to the list; the calls to IAM are there
 aws:
   setup:
     - { operation: "iam:CreateUser", with: { UserName: ci-$ROUND } }
