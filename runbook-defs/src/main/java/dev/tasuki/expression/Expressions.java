@@ -207,11 +207,28 @@ public final class Expressions {
   private static Object evaluate(String text, Bindings bindings) {
     CelRuntime.Program program = program(text, bindings);
     try {
-      return Values.fromCel(program.eval(bindings.variables()))
+      return Values.fromCel(program.eval(named(text, bindings)))
           .orElseThrow(() -> invalid(text, "it gives no value that Tasuki knows", null));
     } catch (CelEvaluationException e) {
       throw invalid(text, absent(e) ? ABSENT : CelComplaints.atRunTime(e), e);
     }
+  }
+
+  /** CEL converts a whole map to read one entry, so it gets only the steps that are named. */
+  private static Map<String, Object> named(String text, Bindings bindings) {
+    SortedMap<String, Object> variables = new TreeMap<>(bindings.variables());
+    SortedSet<Reference> references = References.of(text);
+    for (String root : List.of("steps", "state", "vars")) {
+      List<String> names =
+          references.stream().filter(one -> one.isOf(root)).map(Reference::name).toList();
+      if (!names.isEmpty() && !names.contains("") && variables.get(root) instanceof Map<?, ?> all) {
+        SortedMap<String, Object> part = new TreeMap<>();
+        names.forEach(
+            name -> Optional.ofNullable(all.get(name)).ifPresent(value -> part.put(name, value)));
+        variables.put(root, part);
+      }
+    }
+    return variables;
   }
 
   private static CelRuntime.Program program(String text, Bindings bindings) {

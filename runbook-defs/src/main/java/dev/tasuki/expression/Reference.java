@@ -7,6 +7,11 @@ package dev.tasuki.expression;
  * @param name of the field that is read of it, such as a step's id; empty where the whole is meant
  */
 public record Reference(String root, String name) implements Comparable<Reference> {
+  /** Whether it is of this variable, which CEL also lets be written with a dot before it. */
+  public boolean isOf(String variable) {
+    return root.equals(variable) || root.equals("." + variable);
+  }
+
   @Override
   public int compareTo(Reference other) {
     int byRoot = root.compareTo(other.root);

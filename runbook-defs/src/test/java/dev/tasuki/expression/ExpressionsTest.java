@@ -45,6 +45,28 @@ final class ExpressionsTest {
                           Optional.empty())),
               "now", Instant.parse("2026-11-22T09:00:00Z")));
 
+  @Test
+  void aStepIsFoundHoweverItIsNamedBesideAnother() {
+    Bindings two = Bindings.of(Map.of("steps", new TreeMap<>(Map.of("a", 1L, "b", 2L))));
+    for (String other :
+        List.of(
+            "steps['b'] == 2",
+            "steps.?b.hasValue()",
+            "steps[?'b'].hasValue()",
+            "has(steps.b)",
+            "!has(steps.c)",
+            "'b' in steps",
+            "size(steps) == 2",
+            "['b'].all(k, steps[k] == 2)",
+            ".steps.b == 2",
+            "{'k': steps.b}.k == 2",
+            "[steps].all(steps, steps.b == 2)")) {
+      assertThat(Expressions.test(new Expression("steps.a == 1 && " + other), two))
+          .as(other)
+          .isTrue();
+    }
+  }
+
   private static Object evaluate(String text) {
     return Expressions.evaluate(new Expression(text), BINDINGS);
   }

@@ -224,7 +224,10 @@ public final class Run extends Outbox {
   }
 
   public String text(Node node, Template template) {
-    return Expressions.text(template, scope.of(node));
+    // Every title is written whenever the run is shown, and most are plain text.
+    return template.text().contains("${")
+        ? Expressions.text(template, scope.forTemplates(node, template.text()))
+        : template.text();
   }
 
   /** The step in a few words: its title, or its name and what it works on. */

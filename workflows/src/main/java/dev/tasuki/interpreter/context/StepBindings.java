@@ -29,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What expressions see: which steps is for the {@link Outline} to say, their values are here. */
@@ -49,15 +50,30 @@ public final class StepBindings {
 
   /** Everything but {@code result} for the own keys of a step. */
   public Bindings of(Node reader) {
-    return bind(reader, reader.frame, spot -> Outline.sight(spot, reader.spot));
+    return bind(reader, reader.frame, spot -> Outline.sight(spot, reader.spot), _ -> true);
+  }
+
+  /** The same for these templates alone: parameters that they do not name are not worked out. */
+  Bindings forTemplates(Node reader, Object templates) {
+    List<String> names =
+        References.ofTemplates(templates).stream()
+            .filter(one -> one.isOf("params"))
+            .map(Reference::name)
+            .toList();
+    return bind(
+        reader,
+        reader.frame,
+        spot -> Outline.sight(spot, reader.spot),
+        name -> names.contains(name) || names.contains(""));
   }
 
   /** For what is evaluated when the body of a block, an item or the whole run is at its end. */
   public Bindings atEnd(Node around, Frame inside) {
-    return bind(around, inside, spot -> Outline.sightAtEnd(spot, around.spot));
+    return bind(around, inside, spot -> Outline.sightAtEnd(spot, around.spot), _ -> true);
   }
 
-  private Bindings bind(Node reader, Frame frame, Function<Spot, Sight> sight) {
+  private Bindings bind(
+      Node reader, Frame frame, Function<Spot, Sight> sight, Predicate<String> wanted) {
     SortedMap<String, Object> variables = new TreeMap<>();
     List<Frame> frames = new ArrayList<>();
     for (Optional<Frame> at = Optional.of(frame); at.isPresent(); at = at.get().outer) {
@@ -65,7 +81,7 @@ public final class StepBindings {
       item(at.get()).ifPresent(i -> variables.putIfAbsent(i.name(), i.value()));
     }
     VisibleSteps seen = new VisibleSteps(run, results, frames, sight);
-    variables.put("params", parameters(frame));
+    variables.put("params", parameters(frame, wanted));
     variables.put("steps", seen.steps());
     variables.put("state", seen.states());
     variables.putIfAbsent("failure", seen.failures());
@@ -92,30 +108,31 @@ public final class StepBindings {
     return Optional.of(new Item(((Step.Loop) loop.step).as(), Kept.read(value)));
   }
 
-  private SortedMap<String, Object> parameters(Frame frame) {
+  private SortedMap<String, Object> parameters(Frame frame, Predicate<String> wanted) {
     Node owner = frame.owner.orElse(run.tree.root());
     return switch (frame.kind) {
       case WHOLE -> parameters;
-      case BLOCK -> ofBlock(owner, (Step.Block) owner.step);
+      case BLOCK -> ofBlock(owner, (Step.Block) owner.step, wanted);
       case GUARD -> ParameterValues.bind(run.tree.guard(owner).parameters(), run.step(owner).input);
-      case ITEM -> parameters(frame.withParameters());
+      case ITEM -> parameters(frame.withParameters(), wanted);
     };
   }
 
-  private SortedMap<String, Object> ofBlock(Node node, Step.Block block) {
+  private SortedMap<String, Object> ofBlock(Node node, Step.Block block, Predicate<String> wanted) {
     StepMemory step = run.step(node);
     if (step.entered) {
       return ParameterValues.bind(block.parameters(), step.input);
     }
     // Asked for before it is entered, by a gate: as far as it is known.
     SortedMap<String, Object> known = new TreeMap<>();
-    Bindings around = of(node);
     block
         .with()
         .forEach(
             (name, tree) -> {
               try {
-                known.put(name, Expressions.renderTree(tree, around));
+                if (wanted.test(name)) {
+                  known.put(name, Expressions.renderTree(tree, forTemplates(node, tree)));
+                }
               } catch (RunbookException e) {
                 // Depends on a step that has not run; the gate shows it as known later.
                 known.remove(name);
