@@ -189,7 +189,7 @@ public final class FilesChecker {
     }
     if (linked.kind() == FileKind.RUNBOOK && !(file.shipped() && linked.hidden())) {
       configuration.ifPresent(
-          known -> RunbookChecker.checkPeople(linked, catalogue, known, problems));
+          known -> RunbookChecker.checkPeople(linked, file.shipped(), catalogue, known, problems));
     }
     return new Judged(file.source(), linked, problems.sorted());
   }

@@ -18,28 +18,45 @@ import java.util.TreeSet;
 
 /**
  * Under the configured policy there are people who can pass each gate, also if one of them asked
- * for the run.
+ * for the run. A shipped runbook stays loaded while one of its gates can be passed: a release that
+ * adds a branch must not take the runbook away.
  */
 final class GatesPassable implements Rule {
   private static final String OWNER = "@owner";
 
   private final TasukiConfiguration configuration;
+  private final boolean shipped;
 
-  GatesPassable(TasukiConfiguration configuration) {
+  GatesPassable(TasukiConfiguration configuration, boolean shipped) {
+    this.shipped = shipped;
     this.configuration = configuration;
   }
 
   /** A configured target, as far as policy looks at it. */
   private record Somewhere(String name, String environment, String owner) {}
 
+  private record Unpassable(Place place, String message, boolean everywhere) {}
+
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.outline().spots()) {
-      node.step().gate().ifPresent(gate -> check(subject, node, gate));
+    List<Spot> gated =
+        subject.outline().spots().stream().filter(spot -> spot.step().gate().isPresent()).toList();
+    List<Unpassable> found = new ArrayList<>();
+    for (Spot node : gated) {
+      check(subject, node, node.step().gate().orElseThrow()).ifPresent(found::add);
+    }
+    boolean stays = shipped && found.stream().filter(Unpassable::everywhere).count() < gated.size();
+    String hint = "add people to the group, or a rule under \"policy\" in tasuki.yml";
+    for (Unpassable gate : found) {
+      if (gate.everywhere() && !stays) {
+        subject.error(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
+      } else {
+        subject.warning(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
+      }
     }
   }
 
-  private void check(Subject subject, Spot node, Gate gate) {
+  private Optional<Unpassable> check(Subject subject, Spot node, Gate gate) {
     Risk risk =
         subject.outline().spots().stream()
             .filter(spot -> spot.within(node))
@@ -56,18 +73,13 @@ final class GatesPassable implements Rule {
               rule -> people(subject, place, gate, rule, target, stuck),
               () -> stuck.add(target.name() + ": no rule of the policy fits"));
     }
-    if (!stuck.isEmpty()) {
-      boolean everywhere = stuck.size() == targets.size();
-      String message =
-          "nobody can pass the gate of \"%s\" (%s) on %s"
-              .formatted(node.step().name(), risk.word(), String.join("; ", stuck));
-      String hint = "add people to the group, or a rule under \"policy\" in tasuki.yml";
-      if (everywhere) {
-        subject.error(RunbookError.GATE_UNPASSABLE, place, message, hint);
-      } else {
-        subject.warning(RunbookError.GATE_UNPASSABLE, place, message, hint);
-      }
+    if (stuck.isEmpty()) {
+      return Optional.empty();
     }
+    String message =
+        "nobody can pass the gate of \"%s\" (%s) on %s"
+            .formatted(node.step().name(), risk.word(), String.join("; ", stuck));
+    return Optional.of(new Unpassable(place, message, stuck.size() == targets.size()));
   }
 
   private Optional<TasukiConfiguration.Rule> rule(Risk risk, String environment) {

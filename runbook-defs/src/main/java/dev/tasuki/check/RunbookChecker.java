@@ -90,9 +90,13 @@ public final class RunbookChecker {
 
   /** Adds the gates and forms of a runbook that nobody can answer under this configuration. */
   static void checkPeople(
-      Linked linked, Catalogue catalogue, TasukiConfiguration configuration, Problems problems) {
+      Linked linked,
+      boolean shipped,
+      Catalogue catalogue,
+      TasukiConfiguration configuration,
+      Problems problems) {
     Subject subject = new Subject(linked, catalogue, problems);
-    new GatesPassable(configuration).check(subject);
+    new GatesPassable(configuration, shipped).check(subject);
     new FormsAnswerable(configuration).check(subject);
   }
 }

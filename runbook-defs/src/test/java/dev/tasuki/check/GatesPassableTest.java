@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.library.Library;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.yaml.SourceText;
 import java.io.IOException;
@@ -53,15 +54,17 @@ final class GatesPassableTest {
         dev-a: { environment: development, owner: "@three" }
       """;
 
-  private List<String> problems(String gate, String configuration) throws IOException {
+  private TasukiConfiguration read(String configuration) throws IOException {
     Path file = folder.resolve("tasuki.yml");
     Files.writeString(file, configuration);
-    TasukiConfiguration read =
-        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    return ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+  }
+
+  private List<String> problems(String gate, String configuration) throws IOException {
     return FilesChecker.check(
             List.of(List.of(new SourceText("runbook.yaml", RUNBOOK.replace("MORE", gate)))),
             StandardCatalogue.get(),
-            Optional.of(read))
+            Optional.of(read(configuration)))
         .problems()
         .stream()
         .map(GatesPassableTest::line)
@@ -99,6 +102,20 @@ final class GatesPassableTest {
     assertThat(problems("", policy))
         .containsExactly(
             "ERROR TSK219: nobody can pass the gate of \"drain\" (disruptive) on dev-a: no rule of the policy fits; prod-a: no rule of the policy fits");
+  }
+
+  @Test
+  void aShippedRunbookStaysWhileOneOfItsGatesCanBePassed() throws IOException {
+    String policy =
+        PEOPLE.formatted("@two")
+            + "policy:\n  gates:\n    - { risks: [disruptive], approvers: [\"@two\"] }\n";
+    Library library = Library.load(read(policy), StandardCatalogue.get());
+    assertThat(library.runbooks().keySet())
+        .contains("node-replace")
+        .doesNotContain("node-volumes-release");
+    assertThat(library.problems().stream().map(GatesPassableTest::line))
+        .anyMatch(
+            line -> line.startsWith("WARNING TSK219: nobody can pass the gate of \"release\""));
   }
 
   @Test
