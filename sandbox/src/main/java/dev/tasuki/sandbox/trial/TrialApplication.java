@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * {@code test [OPTIONS] [PATH…]}, as {@code usage} in the messages says it.
@@ -56,10 +58,10 @@ public final class TrialApplication {
       out.println(text.messages().text("usage"));
       return 2;
     }
-    try (TrialRunner runner = new TrialRunner()) {
+    try (TrialRunners runners = new TrialRunners()) {
       TrialApplication application =
           new TrialApplication(out, text, live && !options.get().json(), options.get());
-      return options.get().watch() ? application.watch(runner) : application.once(runner);
+      return options.get().watch() ? application.watch(runners) : application.once(runners);
     } catch (RunbookException e) {
       out.println(
           e.error().id()
@@ -71,13 +73,13 @@ public final class TrialApplication {
     }
   }
 
-  private int watch(TrialRunner runner) throws IOException {
+  private int watch(TrialRunners runners) throws IOException {
     List<Path> watched = new ArrayList<>(options.paths());
     watched.addAll(options.folders());
     FileWatch changes = new FileWatch(watched);
     while (true) {
       try {
-        var _ = once(runner);
+        var _ = once(runners);
       } catch (RunbookException e) {
         // A file that is being written may be gone or broken for a moment.
         out.println(
@@ -94,7 +96,7 @@ public final class TrialApplication {
     }
   }
 
-  private int once(TrialRunner runner) throws IOException {
+  private int once(TrialRunners runners) throws IOException {
     long begin = System.nanoTime();
     List<TrialFile> files = TrialSuite.read(options.paths(), options.folders());
     checkNames(files);
@@ -103,7 +105,7 @@ public final class TrialApplication {
       if (options.cases().isEmpty()
           || file.trial().isEmpty()
           || !file.cases(options.cases()).isEmpty()) {
-        results.add(play(file, runner));
+        results.add(play(file, runners));
       }
     }
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -137,14 +139,17 @@ public final class TrialApplication {
     }
   }
 
-  private FileResult play(TrialFile file, TrialRunner runner) {
+  private FileResult play(TrialFile file, TrialRunners runners) {
     print(text.head(file));
     print(text.problems(file));
     List<CaseResult> cases = new ArrayList<>();
     Optional<Coverage> coverage = file.runbook().map(Coverage::new);
-    for (var trial : file.cases(options.cases())) {
-      progress("  … " + trial.name());
-      CaseResult result = runner.play(file.runbook().orElseThrow(), trial);
+    var trials = file.cases(options.cases());
+    var playing =
+        trials.stream().map(trial -> runners.play(file.runbook().orElseThrow(), trial)).toList();
+    for (int i = 0; i < trials.size(); i++) {
+      progress("  … " + trials.get(i).name());
+      CaseResult result = result(playing.get(i));
       result.view().ifPresent(view -> coverage.ifPresent(all -> all.add(view)));
       cases.add(result);
       progress("");
@@ -153,6 +158,14 @@ public final class TrialApplication {
     FileResult result = new FileResult(file, cases, coverage);
     print(text.coverage(result));
     return result;
+  }
+
+  private static CaseResult result(CompletableFuture<CaseResult> playing) {
+    try {
+      return playing.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RunbookException known ? known : e;
+    }
   }
 
   private void print(String said) {

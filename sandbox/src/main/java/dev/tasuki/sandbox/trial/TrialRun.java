@@ -4,6 +4,7 @@ import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.RunView;
+import dev.tasuki.trial.PersonAct;
 import dev.tasuki.trial.StepPaths;
 import dev.tasuki.trial.TrialCase;
 import dev.tasuki.workflow.RunInput;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** One case on a server. */
 final class TrialRun {
   /** Of real time; a case takes a fraction of a second. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final PinnedRunbook runbook;
   private final TrialCase trial;
@@ -72,7 +73,7 @@ final class TrialRun {
       SpokenTo spokenTo = new SpokenTo(client, Playground.KEYS.signer(), threads);
       PlayedPeople played =
           new PlayedPeople(
-              trial.people(),
+              trial.people().stream().map(this::afterPremise).toList(),
               new PlayedAnswers(groups(), spokenTo, hands, ledger, stop),
               new TrialClock(server.getWorkflowServiceStubs().getRawChannel()),
               runs,
@@ -105,6 +106,20 @@ final class TrialRun {
                           .formatted(act.by(), act.at(), act.place().line())));
       return new Left(ledger, view(id), outcome, histories(client));
     }
+  }
+
+  /**
+   * A run that is held reads its premise again. An order at that same moment would cancel the read
+   * just as it ends, which this server cannot take ({@link RefusedCancellations}). Time is skipped
+   * only once the read is over.
+   */
+  private PersonAct afterPremise(PersonAct act) {
+    boolean premise =
+        !runbook.definition().premise().isEmpty()
+            || runbook.runbooks().values().stream().anyMatch(child -> !child.premise().isEmpty());
+    return premise && act.after().isZero() && act.deed() instanceof PersonAct.Deed.Choose
+        ? new PersonAct(act.place(), act.at(), act.by(), Duration.ofSeconds(1), act.deed())
+        : act;
   }
 
   private Optional<RunOutcome> outcome(WorkflowClient client) {

@@ -40,12 +40,6 @@ final class TrialSuite {
     return files;
   }
 
-  /** All tests of what Tasuki ships. */
-  static List<TrialFile> shipped() {
-    Library library = Library.load(List.of(), StandardCatalogue.get());
-    return Library.shippedTests().stream().map(source -> TrialFile.read(source, library)).toList();
-  }
-
   /** None inside another, so that no file is read twice. */
   private static List<Path> folders(List<Path> paths, List<Path> more) {
     SortedSet<Path> all = new TreeSet<>();
