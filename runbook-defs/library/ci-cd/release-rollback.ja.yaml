@@ -40,3 +40,5 @@ settle.title: 正常になるまで待機（StatefulSet を止めている Pod �
 rolledBack.message: >-
   ${vars.name} はリリース ${vars.to} で正常です。問題のリリースを Git で revert してください。 Argo CD
   の自動同期を停止した場合、再開はその後です。先に再開すると再びデプロイされます。
+back.title: ワークロードを切り戻し
+unchecked.message: ${vars.name} はリリース ${vars.to} で動いていますが、バーンレートは未確認です。手作業で確認し、次の同期より前に Git で revert してください。

@@ -54,7 +54,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: argo/both, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, undone: [argo/back, argo/pause], inputs: { argo/back/undo/forward: { id: 2 } } }
 
   - name: an undo gives a Deployment its revision from before the run
@@ -65,7 +65,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/deployment]
@@ -82,7 +82,7 @@ cases:
     people:
       - { at: back, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/statefulSet, settle/unblock.0/delete]
@@ -97,7 +97,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/daemonSet]
@@ -136,7 +136,7 @@ cases:
           { id: 3, revision: c, deployedAt: "2026-01-05T08:43:00Z" }] } }
     people:
       - { at: argo/both, by: hanako, approve: true }
-      - { at: argo/both, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: argo/both, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: a fix deployed while people think is not overwritten
@@ -144,7 +144,7 @@ cases:
       workload-may-roll/current: { rolls: true, release: { revision: 42 } }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: back, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: back, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: a changed schema forbids the rollback
@@ -189,3 +189,9 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
     expect: { outcome: handed-over, message: "too long ago", ran: [] }
+
+  - name: a burn rate that Prometheus does not have is left to a person
+    params: { burnRate: "slo:burn_rate" }
+    answers: { prometheus.query: { found: false } }
+    people: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: NOT checked, ran: [back/deployment], undone: [] }

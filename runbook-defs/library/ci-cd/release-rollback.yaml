@@ -10,7 +10,7 @@ summary: >-
 symptoms: [errors since the last deployment, rollout is stuck, bad release, Argo CD application is degraded]
 target: cluster
 max-duration: 45m
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - release-still-out:
       { namespace: "${params.namespace}", workload: "${params.workload}", toRevision: "${params.toRevision}",
         onlyIfStuck: "${params.onlyIfStuck}" }
@@ -62,7 +62,7 @@ preflight:
     run: argocd-history
     with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}" }
   - id: proof
-    title: Seal logs, manifest and events
+    title: Save logs, manifest and events as evidence
     when: steps.app.fault.pod != ""
     run: workload-evidence
     with: { namespace: "${params.namespace}", pod: "${steps.app.fault.pod}" }
@@ -121,6 +121,7 @@ act:
             run: argocd-roll-back         # asks, pauses auto-sync, rolls back
             with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}" }
           - id: back
+            title: Roll the workload back
             when: "!vars.byArgo"
             gate: Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?
             run: workload-roll-back
@@ -135,6 +136,11 @@ verify:
     when: params.burnRate != ""
     run: metric-stays-low
     with: { query: "${params.burnRate}", below: 1.0, steady: "${params.steady}" }
+  - id: unchecked
+    when: "!steps.burn.checked.orValue(true)"
+    finish:
+      outcome: handed-over
+      message: ${vars.name} runs release ${vars.to}, but its burn rate was NOT checked. Check it, and revert in Git before any sync.
   - id: rolledBack
     finish:
       outcome: done

@@ -53,7 +53,7 @@ cases:
       - { at: buffer, by: hanako, approve: true }
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
-      - { at: redrive/moved, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: redrive/moved, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       states: { redrive/move/undo/cancel: done }
@@ -66,7 +66,7 @@ cases:
     people:
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
-      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: nothing is sent to a partner that fails again
@@ -76,7 +76,7 @@ cases:
     people:
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
-      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: the partner comes back while people think

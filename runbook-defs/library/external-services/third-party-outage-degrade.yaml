@@ -5,12 +5,12 @@ owner: "@platform-sre"
 summary: >-
   For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14
   days, stops the consumers, waits up to 48 hours for the partner, and starts them again. A second
-  question sends the dead letters back at a limited rate. The longer retention stays; no message is
-  deleted. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
+  question sends the dead letters back at a limited rate. The longer retention stays. Messages still expire
+  after 14 days. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
 lock: queue/${params.deadLetters}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - partner-work-left: { deadLetters: "${params.deadLetters}", url: "${params.partnerUrl}" }
 parameters:
   deadLetters: { type: string, pattern: "[-\\w.]{1,80}", description: Name of the dead-letter queue }
@@ -87,10 +87,12 @@ decide:
 
 act:
   - id: buffer
+    title: Buffer the work until the partner is back
     when: "!steps.partner.up"
     gate: >-
       The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them
-      again without another question once it has answered for ${params.steady}?
+      again without another question once it has answered for ${params.steady}? The retention of that queue and of
+      ${params.deadLetters} is set to 14 days and stays so. Older messages expire.
     steps:
       - id: queues
         foreach: { in: "[steps.queue.url, steps.partner.queueUrl]", as: url }

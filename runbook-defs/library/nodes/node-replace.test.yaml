@@ -1,7 +1,7 @@
 test: node-replace
 given:
   target: { name: prod-a, kind: cluster, environment: production }
-  params: { node: n1, patience: 15s, steady: 10s }
+  params: { node: n1, patience: 5s, steady: 5s }
   answers:
     fleet:
       items:
@@ -12,7 +12,7 @@ given:
         - { name: n5, uid: u5, ready: true }
     recovers: { name: n1, uid: u1, ready: false }
     node-not-ready: { holds: true }
-    nodes-mostly-ready: { holds: true }
+    nodes-mostly-ready/nodes: { items: [{ ready: false }, { ready: true }] }
     object: { uid: u1, instanceId: i-1, conditions: { Ready: Unknown } }
     plan: { evictsCount: 2 }
     evict: {}
@@ -95,6 +95,7 @@ cases:
     expect: { outcome: aborted, ran: [cordon, drain, terminate] }
 
   - name: a node that recovers is left alone
+    params: { patience: 15s }
     answers:
       recovers: [ { ready: false }, { ready: false }, { ready: true } ]
     people: []
@@ -208,7 +209,7 @@ cases:
     expect: { outcome: no-action, ran: [cordon], undone: [cordon] }
 
   - name: many nodes that fall ill while people think hold the run
-    answers: { nodes-mostly-ready: { holds: false } }
+    answers: { nodes-mostly-ready/nodes: { items: [{ ready: false }, { ready: false }, { ready: true }] } }
     more-people: [{ at: replace, by: taro, choose: abort, reason: the zone is down }]
     expect: { outcome: aborted, ran: [] }
 
@@ -235,3 +236,18 @@ cases:
       - { at: other/empty, by: hanako, approve: true }
       - { at: other/empty/evict, by: taro, choose: abort, reason: not allowed }
     expect: { outcome: aborted, undone: [other/empty/close] }
+
+  - name: one dead node of two is replaced
+    answers: { fleet: { items: [{ name: n1, ready: false }, { name: n2, ready: true }] } }
+    expect: { outcome: done, ran: [cordon, drain, terminate] }
+
+  - name: a new node of another group does not stand for the replacement
+    answers:
+      object: { uid: u1, instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: web } }
+      settled:
+        - items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: batch } }]
+        - items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: batch } }]
+        - items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: batch } }]
+        - { error: denied }
+    more-people: [{ at: settled, by: hanako, choose: abort, reason: the group starts none }]
+    expect: { outcome: aborted }

@@ -10,7 +10,7 @@ summary: >-
 symptoms: [node is NotReady, node is unreachable, kubelet stopped posting status]
 target: cluster
 lock: node/${params.node}
-premise:                                  # else there is nothing to do, also once people have agreed
+premise:                                  # checked again after approval; if false, the run ends
   - node-not-ready: { node: "${params.node}" }
 parameters:
   node: { type: name, description: The node that the alert names }
@@ -24,7 +24,7 @@ triggers:
       node: ${alert.labels.node}
       patience: ${alert.?annotations.?tasuki_patience}
       steady: ${alert.?annotations.?tasuki_steady}
-    start: execute                        # at most what the integration may start
+    start: execute                        # starts by itself if the integration allows it; gates still ask
 
 preflight:
   - id: fleet
@@ -33,7 +33,7 @@ preflight:
     with: { kind: Node }
   - assert: steps.fleet.items.exists(n, n.name == params.node)
     message: No node of this name (${params.node}) in ${target.name}.
-  - assert: size(steps.fleet.items.filter(n, !n.ready)) * 5 <= size(steps.fleet.items)
+  - assert: size(steps.fleet.items.filter(n, !n.ready)) <= max([1, size(steps.fleet.items) / 5])   # one is always allowed
     message: More than 20 % of the nodes are NotReady. That is no node fault.
   - id: recovers
     title: Does ${params.node} recover by itself?
@@ -73,7 +73,7 @@ act:
     gate: Drain ${params.node} and have its instance replaced?
     guards: [nodes-mostly-ready]
     steps:
-      - id: cordon                        # inverse: kubernetes.uncordon, from the catalogue
+      - id: cordon                        # an undo uncordons it
         title: No new pods on ${params.node}
         action: kubernetes.cordon
         with: { node: "${params.node}" }
@@ -115,7 +115,10 @@ verify:
     with: { kind: Node }
     # Not "all are Ready", nor as many as before: old Node objects linger after their instance, and
     # autoscaling and other troubles take nodes away meanwhile.
-    until: result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid))
+    # Self-managed groups have no label that tells them apart: a new node of any of them counts.
+    until: >-
+      result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid)
+      && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
     every: 5s
     stable: ${params.steady}
     within: 20m

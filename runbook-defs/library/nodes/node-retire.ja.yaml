@@ -21,8 +21,6 @@ events.evidence: ノードのイベント
 retire.title: Auto Scaling グループのノードを撤去
 retire.gate: ${vars.node}（Pod ${steps.survey.pods} 個）をドレインし、インスタンスを終了しますか？
 ahead.title: 先に新しいノードを起動
-still.title: グループの台数が変わっていないか確認
-assert-1.message: 承認を待つ間に ${own.name} の台数が変わりました。もう一度開始してください。
 grow.title: グループのインスタンスを 1 台追加
 grow.undo: 追加したノードは残します。台数を減らすと、いずれかのノードがドレインなしで終了されるためです。
 joined.title: 新しいノードが Ready になるまで確認

@@ -12,7 +12,7 @@ given:
       autoScalingGroups:
         - { autoScalingGroupName: others, maxSize: 9 }
         - { autoScalingGroupName: workers, desiredCapacity: 5, maxSize: 6, instances: [{ instanceId: i-1 }] }
-    still: { autoScalingGroups: [{ desiredCapacity: 5 }] }
+    group-same-size/latest: { autoScalingGroups: [{ desiredCapacity: 5 }] }
     evict: {}
     joined: { items: [{ ready: true, created: now }] }
     settled: { items: [{ ready: true, created: now }] }
@@ -32,10 +32,21 @@ cases:
         ahead.0/grow: { params: { autoScalingGroupName: workers, desiredCapacity: 6 } }
         terminate: { node: n1, decrement: true }
   - name: a group that autoscaling has grown meanwhile is not shrunk
-    answers: { still: { autoScalingGroups: [{ desiredCapacity: 8 }] } }
-    expect: { outcome: refused, ran: [] }
+    answers: { group-same-size/latest: { autoScalingGroups: [{ desiredCapacity: 8 }] } }
+    more-people: [{ at: ahead.0/grow, by: taro, choose: abort, reason: the guard holds the run }]
+    expect: { outcome: aborted, ran: [] }
+  - name: a group that has grown while the run was held is not shrunk by a retry
+    answers:
+      group-same-size/latest: [{ autoScalingGroups: [{ desiredCapacity: 5 }] }, { autoScalingGroups: [{ desiredCapacity: 10 }] }]
+      grow: [{ error: denied }, {}]
+    more-people:
+      - { at: ahead.0/grow, by: taro, choose: retry, after: 20m }
+      - { at: ahead.0/grow, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
   - name: the size of a managed group is left to EKS
-    answers: { object: { instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: a } } }
+    answers:
+      object: { instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: a } }
+      settled: { items: [{ ready: true, created: now, labels: { eks.amazonaws.com/nodegroup: a } }] }
     expect: { outcome: done, ran: [drain/close, drain/evict, terminate], inputs: { terminate: { decrement: false } } }
   - name: a blocked drain that is aborted uncordons the node
     params: { surge: false }

@@ -7,7 +7,7 @@ summary: >-
   terminates its instance. A self-managed group with room gets the new node first.
 symptoms: [node flaps, kubelet is slow, node disk is full, instance retirement is scheduled]
 target: cluster
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - node-still-there: { node: "${params.node}" }
 parameters:
   node: { type: name, description: Name or instance id of the node }
@@ -85,26 +85,24 @@ act:
         title: Start the new node first
         foreach: { in: vars.roomy, as: own, max: 1 }
         steps:
-          - id: still
-            title: Has the group still the same size?
-            action: aws.call
-            with: { service: autoscaling, operation: DescribeAutoScalingGroups, params: { autoScalingGroupNames: ["${own.name}"] } }
-            keep: { same: "result.autoScalingGroups.exists(g, g.desiredCapacity == own.size)" }
-          - assert: steps.still.same      # else the next step might shrink it
-            message: ${own.name} was resized while people decided. Start the run again.
           - id: grow
             title: One more instance in the group
+            guards:                       # else the size that was read before the approval might shrink it
+              - group-same-size: { group: "${own.name}", size: "${own.size}" }
             action: aws.call
             with:
               service: autoscaling
               operation: SetDesiredCapacity
               params: { autoScalingGroupName: "${own.name}", desiredCapacity: "${own.size + 1}" }
             undo: { none: "The extra node stays, since a smaller size would terminate some node without a drain." }
-          - id: joined
+          - id: joined                    # no label tells self-managed groups apart: a node of any of them counts
             title: The new node is Ready
             action: kubernetes.list
             with: { kind: Node, limit: 5000 }
-            keep: { there: "result.items.exists(n, n.ready && n.created > vars.began - duration('1s'))" }
+            keep:
+              there: >-
+                result.items.exists(n, n.ready && n.created > vars.began - duration('1s')
+                && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
             until: result.there
             every: 5s
             within: 15m
@@ -118,7 +116,10 @@ act:
         title: A new node stays Ready
         action: kubernetes.list
         with: { kind: Node, limit: 5000 }
-        keep: { there: "result.items.exists(n, n.ready && n.created > vars.began - duration('1s'))" }
+        keep:
+          there: >-
+            result.items.exists(n, n.ready && n.created > vars.began - duration('1s')
+            && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
         until: result.there
         every: 5s
         stable: ${params.steady}

@@ -9,7 +9,7 @@ summary: >-
 symptoms: [pod stuck Terminating on a dead node, Multi-Attach error, instance is stopped]
 target: cluster
 lock: node/${params.node}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - node-not-ready: { node: "${params.node}" }
 parameters:
   node: { type: name, description: The dead node }

@@ -49,3 +49,5 @@ back.gate: ${vars.name} のリビジョン ${vars.release.revision} が失敗し
 restart.gate: ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。全 Pod を再起動しますか？
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 mended.message: ${vars.name} は正常です。切り戻した場合は、デプロイ元でもリリースを取り消してください。
+back.title: ワークロードを切り戻し
+restart.title: ワークロードを再起動

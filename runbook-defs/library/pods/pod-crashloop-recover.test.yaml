@@ -57,7 +57,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/deployment]
@@ -74,7 +74,7 @@ cases:
     people:
       - { at: back, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/statefulSet, settle/unblock.0/delete]
@@ -89,7 +89,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [back/daemonSet]
@@ -128,7 +128,7 @@ cases:
       workload-may-roll/current: { rolls: true, available: 2, kept: 0, needed: 2, release: { revision: 41 } }
     people:
       - { at: back, by: hanako, approve: true }
-      - { at: back, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: back, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: the pods recover while people think

@@ -10,7 +10,7 @@ summary: >-
 symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
 target: cluster
 max-duration: 45m
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - workload-fails: { namespace: "${params.namespace}", workload: "${params.workload}" }
 parameters:
   namespace: { type: name, description: Its namespace }
@@ -45,7 +45,7 @@ preflight:
       outcome: no-action
       message: No pod of ${vars.name} crashes; ${steps.app.available} of ${steps.app.desired} are available.
   - id: proof
-    title: Seal logs, manifest and events
+    title: Save logs, manifest and events as evidence
     run: workload-evidence
     with: { namespace: "${params.namespace}", pod: "${vars.fault.pod}", container: "${vars.fault.container}" }
   - { id: around, run: preflight }
@@ -123,6 +123,7 @@ act:
                 downtime: "${params.downtime}" }
         steps:
           - id: back
+            title: Roll the workload back
             when: vars.badRelease
             gate: Revision ${vars.release.revision} of ${vars.name} fails (${vars.fault.status}). Roll it back?
             run: workload-roll-back
@@ -130,6 +131,7 @@ act:
               { namespace: "${params.namespace}", workload: "${vars.name}",
                 from: "${vars.release.revision}", to: "${vars.release.previous}" }
           - id: restart
+            title: Restart the workload
             when: "!vars.badRelease"
             gate: ${vars.name} fails with exit ${vars.fault.exitCode}, and no new release explains it. Restart all its pods?
             run: workload-restart

@@ -33,10 +33,11 @@ finding.message: >-
   で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、使用量の p99 は
   ${steps.usual.mi.orValue("?")}Mi、最後のリリースは ${vars.app.release.at} です。実行すると上限を ${vars.newMi}Mi
   に上げます。メモリのグラフを確認してください。増え続けていればリークで、これは一次対応にすぎません。
-raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？
+raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？ Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 raised.message: >-
   ${vars.app.workload} は ${vars.newMi}Mi
   で正常です。次のデプロイで戻らないよう、マニフェストに反映してください。 Argo CD
   の自動同期を停止した場合は、その後に再開してください。
+raise.title: メモリの上限を引き上げ

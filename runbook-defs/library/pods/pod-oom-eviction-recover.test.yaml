@@ -54,7 +54,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [memory/deployment]
@@ -72,7 +72,7 @@ cases:
     people:
       - { at: raise, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [memory/statefulSet, settle/unblock.0/delete]
@@ -88,7 +88,7 @@ cases:
       ready: { error: denied }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [memory/daemonSet]
@@ -104,7 +104,7 @@ cases:
       memory/deployment: { error: denied }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: memory/deployment, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: memory/deployment, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, ran: [pause], undone: [pause] }
 
   - name: a limit that no node can give is refused
@@ -112,7 +112,7 @@ cases:
       memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 536870912 }] }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: raise, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: requests that fill the cluster are refused
@@ -124,7 +124,7 @@ cases:
       memory-fits/pods: { items: [{ memoryRequestBytes: 7500000000 }] }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: raise, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: a paused workload is refused
@@ -132,7 +132,7 @@ cases:
       workload-may-roll/current: { rolls: false, release: { revision: 41 } }
     people:
       - { at: raise, by: hanako, approve: true }
-      - { at: raise, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: the pods recover while people think

@@ -10,7 +10,7 @@ summary: >-
 symptoms: [OOMKilled, exit code 137, pods are evicted, node has memory or disk pressure]
 target: cluster
 max-duration: 1h
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - workload-fails: { namespace: "${params.namespace}", workload: "${params.workload}", quiet: 1h, evictions: true }
 parameters:
   namespace: { type: string, default: "", max: 63, description: Its namespace; not needed for Node/NAME }
@@ -51,7 +51,7 @@ preflight:
       outcome: no-action
       message: The last trouble of ${vars.app.workload} is no eviction, and no memory kill of the last hour.
   - id: proof
-    title: Seal logs, manifest and events
+    title: Save logs, manifest and events as evidence
     run: workload-evidence
     with: { namespace: "${vars.app.namespace}", pod: "${vars.fault.pod}" }
 
@@ -97,7 +97,10 @@ act:
   - lock: workload/${vars.app.namespace}/${vars.app.workload}
     steps:
       - id: raise
-        gate: ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
+        title: Raise the memory limit
+        gate: >-
+          ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
+          If Argo CD manages it, auto-sync is paused and stays paused.
         guards:
           - memory-fits:
               limitMi: ${vars.newMi}

@@ -31,7 +31,7 @@ proof.title: ログ、マニフェスト、イベントを保全
 sealed.evidence: 隔離前の ${params.pod}
 contain.gate: >-
   ${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道:
-  [${vars.gaps}]。管理者の作業だった場合は却下してください。
+  [${vars.gaps}]。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。
 cordon.title: ノードへの新しい Pod の配置を停止
 quarantine.title: Pod を隔離
 held.title: Pod に隔離ラベルが付いたことを確認
@@ -44,3 +44,4 @@ contained.message: >-
   しました。確立済みの接続は残ることがあるため、通信の停止を確認してください。 Secret
   [${steps.reach.secrets}] のローテーション、ロール [${steps.reach.roles}]
   の封じ込め（compromised-identity-contain）、安全なイメージのリリースが必要です。
+contain.title: ノードを cordon して Pod を隔離

@@ -69,7 +69,7 @@ cases:
       held: { error: denied }
     people:
       - { at: contain, by: hanako, approve: true }
-      - { at: held, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: held, by: taro, choose: undo, reason: it did not help }
       - { at: quarantine/undo, by: taro, choose: retry }
     expect:
       outcome: failed
@@ -80,7 +80,7 @@ cases:
     answers:
       sealed: { error: denied }
     people:
-      - { at: sealed, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: sealed, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, ran: [], asked: [] }
 
   - name: a system namespace is refused

@@ -3,7 +3,7 @@ title: Quarantine pods that may be compromised
 category: security
 owner: "@platform-sre"
 summary: >-
-  Seals manifests and logs (it needs evidence.folder), then, once a person agrees, takes all labels
+  Saves manifests and logs as evidence (in evidence.folder), then, once a person agrees, takes all labels
   off the pods, puts them under a NetworkPolicy that allows nothing, and cordons the reported pod's
   node. All of that stays, and the pods keep running for forensics. A Deployment starts new pods from
   the same image; a StatefulSet cannot. Left to a person: capturing memory, testing that the network
@@ -12,7 +12,7 @@ symptoms: [shell in a container, crypto miner in a pod, reverse shell, container
 target: cluster
 max-duration: 8h
 lock: quarantine/${params.namespace}/${params.pod}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - pod-not-quarantined: { namespace: "${params.namespace}", pod: "${params.pod}" }
 parameters:
   namespace: { type: name, description: Its namespace }
@@ -90,10 +90,10 @@ decide:
 
 protect:
   - id: each
-    foreach: { in: vars.pods, as: name, at-most: 5, max: 20 }
+    foreach: { in: vars.pods, as: name, at-most: 5, max: 20 }   # 5 at a time; more than 20 fail the step
     steps:
       - id: proof
-        title: Seal logs, manifest and events
+        title: Save logs, manifest and events as evidence
         run: workload-evidence
         with: { namespace: "${params.namespace}", pod: "${name}" }
   - id: sealed                            # unlike the logs, this must succeed
@@ -103,9 +103,10 @@ protect:
 
 act:
   - id: contain
+    title: Cordon the node and quarantine the pods
     gate: >-
       Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: [${vars.gaps}].
-      Deny if this was an administrator's work.
+      The node ${steps.pod.nodeName} is cordoned too, and stays so. Deny if this was an administrator's work.
     steps:
       - id: cordon                        # first, so that no replacement starts beside the intruder
         title: No new pods on its node

@@ -14,6 +14,7 @@ parameters.namespace: Namespace
 parameters.service: リクエストが失敗している Service
 parameters.from: 障害のある宛先。空なら Ready な Pod がない宛先
 parameters.restart: 切り替えの代わりに再起動する Deployment
+parameters.pods: 移行先に必要な Ready な Pod の数
 parameters.argoNamespace: Argo CD の Namespace
 parameters.hold: 各段階の後に様子を見る時間
 parameters.steady: Istio のエラー率が 0.1 % 未満を保つべき時間
@@ -31,8 +32,11 @@ finding.message: >-
   ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.bad[0].name}
   にトラフィックを送っています（${vars.shown}）。実行すると ${vars.good[0]}
   に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
+sized.message: ${vars.good[0]} の負荷が 2 倍を超えます（${vars.shown}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
 sealed.evidence: 変更前の宛先と重み
-move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown}
+move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown}。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
+unchecked.message: 変更は完了しましたが、エラー率は未確認です。手作業で確認してください。重みを変えた場合は、自動同期の再開前に Git に反映してください。
 moved.message: トラフィックを移しました。新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。
+move.title: トラフィックを移行

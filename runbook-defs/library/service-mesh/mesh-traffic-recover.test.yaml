@@ -29,6 +29,7 @@ cases:
       - { at: move, by: taro, approve: true }
     expect:
       outcome: done
+      message: The traffic is moved
       ran: [traffic/each.0/shift]
       inputs: { traffic/each.0/shift: { from: api/v2, to: api/v1, percent: 100 } }
 
@@ -44,6 +45,7 @@ cases:
       - { at: move, by: taro, approve: true }
     expect:
       outcome: done
+      message: NOT checked
       ran: [traffic/each.0/shift, traffic/each.1/shift, traffic/each.2/shift]
       inputs: { traffic/each.0/shift: { percent: 10 }, traffic/each.2/shift: { percent: 100 } }
 
@@ -56,7 +58,7 @@ cases:
     people:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
-      - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       undone: [traffic/each.0/shift, pause]
@@ -67,11 +69,11 @@ cases:
     answers:
       mesh.route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
-          { name: api/v2, weight: 20, ready: 5 }] }
+          { name: api/v2, weight: 20, ready: 5, pods: 5 }] }
     people:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
-      - { at: move, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: move, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: the pods come back while people think
@@ -122,5 +124,34 @@ cases:
       kubernetes.workload: { rolls: true, available: 3, needed: 2 }
     people:
       - { at: proxies/restart, by: hanako, approve: true }
-      - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
+
+  - name: one canary pod does not get the traffic of ten pods that crash
+    answers:
+      mesh.route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, pods: 10 }] }
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+      - { at: move, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+
+  - name: one canary pod does not get the traffic of a version that was deleted
+    answers:
+      mesh.route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, pods: 0 }] }
+    expect: { outcome: refused, message: pods=N, ran: [] }
+
+  - name: a person says how many pods suffice, and rising errors stop the next step
+    params: { from: api/v2, pods: 1 }
+    answers:
+      mesh.route:
+        { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, ready: 4, pods: 4 }] }
+      baseline: { found: true, value: 0.1 }
+      traffic/each.1/noWorse: { found: true, value: 0.3 }
+    people:
+      - { at: move, by: hanako, approve: true }
+      - { at: move, by: taro, approve: true }
+      - { at: traffic/each.1/noWorse, by: taro, choose: undo, reason: it gets worse }
+    expect: { outcome: failed, undone: [traffic/each.1/shift, traffic/each.0/shift] }

@@ -11,7 +11,7 @@ symptoms: [503 no healthy upstream, canary returns errors, Istio or Linkerd 5xx,
 target: cluster
 max-duration: 1h
 lock: mesh/${params.namespace}/${params.service}
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - mesh-route-fails:
       { namespace: "${params.namespace}", service: "${params.service}", from: "${params.from}", restart: '${params.restart != ""}' }
 parameters:
@@ -19,6 +19,7 @@ parameters:
   service: { type: name, description: The Service whose requests fail }
   from: { type: string, default: "", max: 320, description: The bad destination; empty for one without Ready pods }
   restart: { type: string, default: "", max: 253, description: A Deployment to restart instead of moving traffic }
+  pods: { type: int, optional: true, min: 1, max: 2000, description: Ready pods that the good destination needs }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   hold: { type: duration, default: 5m, min: 5s, max: 15m, description: How long to watch after each step }
   steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long Istio's errors must stay under 0.1 % }
@@ -45,6 +46,10 @@ steps:
           message: ${steps.plane.down[0].name} has no available pod, so no change would reach the proxies.
           next: pod-crashloop-recover
           with: { namespace: "${steps.plane.down[0].namespace}", workload: "Deployment/${steps.plane.down[0].name}" }
+  - set:
+      errorRate: >-
+        '(sum(irate(istio_requests_total{#,response_code=~"5.."}[2m])) or vector(0)) / sum(irate(istio_requests_total{#}[2m]))'.replace("#",
+        'reporter="source",destination_service_namespace="' + params.namespace + '",destination_service_name="' + params.service + '"')
   - id: proxies
     when: params.restart != ""
     run: mesh-restart-proxies             # asks first
@@ -71,7 +76,7 @@ steps:
           good: >-
             distinct(vars.all.filter(d, d.ready > 0 && d.name != vars.bad[0].name && vars.bad.all(b,
             b.name == vars.bad[0].name && vars.all.exists(o, o.rule == b.rule && o.name == d.name))).map(d, d.name))
-          pods: max([1, vars.bad[0].ready])
+          pods: params.pods.orValue(max([1, vars.bad[0].pods]))   # as many as the bad one has, Ready or not
       - id: byHand
         when: size(vars.good) != 1 || size(steps.route.routes) > 1 || vars.owner.tool in ["flux", "controller"]
         finish:
@@ -86,13 +91,21 @@ steps:
           message: >-
             ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${vars.bad[0].ready} Ready pods (${vars.shown}).
             It would move that traffic to ${vars.good[0]}. Look at whether that can take the load, and who changed the route.
+      - id: sized                         # with no pods to compare, the good one's load may at most double
+        assert: >-
+          params.pods.hasValue() || vars.bad[0].pods > 0
+          || vars.bad.all(b, vars.all.exists(g, g.rule == b.rule && g.name == vars.good[0] && g.weight >= b.weight))
+        message: The load of ${vars.good[0]} would more than double (${vars.shown}). Start again with pods=N, the Ready pods that it needs.
       - id: sealed
         evidence: Destinations and weights before the change
         action: mesh.route
         with: { namespace: "${params.namespace}", service: "${params.service}" }
         on-failure: continue
       - id: move
-        gate: Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown}
+        title: Move the traffic
+        gate: >-
+          Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown}.
+          If Argo CD manages it, auto-sync is paused and stays paused.
         guards:
           - mesh-has-room:
               { namespace: "${params.namespace}", service: "${params.service}", to: "${vars.good[0]}", pods: "${vars.pods}" }
@@ -116,18 +129,16 @@ steps:
               percents: "${vars.bad[0].ready == 0 ? [100] : [10, 50, 100]}"
               pods: ${vars.pods}
               hold: ${params.hold}
-  - set:
-      requests: >-
-        'reporter="source",destination_service_namespace="' + params.namespace + '",destination_service_name="' + params.service + '"'
+              errorRate: ${vars.errorRate}
   - id: errors
     title: Istio's errors are gone, if Prometheus has them
     run: metric-stays-low
-    with:
-      query: >-
-        (sum(irate(istio_requests_total{${vars.requests},response_code=~"5.."}[2m])) or vector(0))
-        / sum(irate(istio_requests_total{${vars.requests}}[2m]))
-      below: 0.001
-      steady: ${params.steady}
+    with: { query: "${vars.errorRate}", below: 0.001, steady: "${params.steady}" }
+  - id: unchecked
+    when: "!steps.errors.checked"
+    finish:
+      outcome: done
+      message: The change is made, but the error rate was NOT checked. Look at it. Put any new weights into Git before auto-sync resumes.
   - id: moved
     when: params.restart == ""
     finish:

@@ -7,6 +7,9 @@ parameters.from: 現在の履歴 ID
 parameters.to: 戻し先の履歴 ID
 both.gate: >-
   Application ${params.application} 全体を ${params.from} から ${params.to} に切り戻しますか？
-  自動同期は停止したままになります。
+  自動同期は停止したままになります。スキーマのバージョンとイメージの確認対象は、1 つのワークロードの直前のリビジョンだけです。Application
+  内のほかのワークロードや、それより古いリリースは未確認です。
 pause.title: Argo CD の自動同期を停止
 back.title: 以前のリリースをデプロイ
+both.title: Application を切り戻し
+forward.title: 切り戻し前のリリースを再デプロイ

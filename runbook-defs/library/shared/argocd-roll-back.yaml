@@ -8,7 +8,11 @@ parameters:
   to: { type: int, description: The entry to go back to }
 steps:
   - id: both
-    gate: Roll the whole Application ${params.application} back from ${params.from} to ${params.to}? Auto-sync stays paused.
+    title: Roll the Application back
+    gate: >-
+      Roll the whole Application ${params.application} back from ${params.from} to ${params.to}? Auto-sync stays paused.
+      Schema version and images were checked only for the previous revision of one workload. They are NOT checked
+      for the other workloads of the Application, or for an older release.
     guards:
       - argocd-unchanged: { namespace: "${params.namespace}", application: "${params.application}", id: "${params.from}" }
     steps:
@@ -22,5 +26,6 @@ steps:
         with: { namespace: "${params.namespace}", application: "${params.application}", id: "${params.to}" }
         undo:
           - id: forward
+            title: Deploy the later release again
             action: argocd.rollback
             with: { namespace: "${input.namespace}", application: "${input.application}", id: "${params.from}" }

@@ -8,3 +8,5 @@ finding.message: >-
   ${params.id} はバーストクレジットに依存しています。実行すると Elastic
   スループットに変更します。費用の見積もりに MeteredIOBytes を確認してください。
 elastic.gate: ${params.id} を Elastic スループットに変更しますか？ 以降は読み書きの量に応じて課金されます。
+elastic.title: Elastic スループットに変更
+bursting.title: バーストスループットに復元

@@ -16,11 +16,13 @@ steps:
       outcome: done
       message: ${params.id} depends on burst credits. It would switch to elastic throughput. Look at MeteredIOBytes for the cost.
   - id: elastic
+    title: Switch to elastic throughput
     gate: Switch ${params.id} to elastic throughput? Each GB that is read or written is billed from then on.
     action: aws.call
     with: { service: efs, operation: UpdateFileSystem, params: { fileSystemId: "${params.id}", throughputMode: elastic } }
     undo:
       - id: bursting
+        title: Switch back to bursting throughput
         action: aws.call
         with: { service: efs, operation: UpdateFileSystem, params: { fileSystemId: "${params.id}", throughputMode: bursting } }
   - id: switched

@@ -9,3 +9,4 @@ finding.message: >-
   を確認してください。
 restart.gate: プロキシに設定を読み直させるため、${vars.workload} を再起動しますか？
 restart.undo: 再起動は取り消せません。
+restart.title: Pod とプロキシを再起動

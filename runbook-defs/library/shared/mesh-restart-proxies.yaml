@@ -15,6 +15,7 @@ steps:
         ${vars.workload} has ${steps.app.available} of ${steps.app.desired} pods available. It would restart them.
         Look at istioctl proxy-status or linkerd check --proxy.
   - id: restart
+    title: Restart the pods and their proxies
     gate: Restart ${vars.workload}, so that its proxies load their configuration again?
     lock: workload/${params.namespace}/${vars.workload}
     guards:

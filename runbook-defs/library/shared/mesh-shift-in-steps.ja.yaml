@@ -1,6 +1,6 @@
 texts: ja
 title: トラフィックの段階的な切り替え
-summary: 各段階の後、移行先の Pod が減らないことを確認します。切り戻すと最初の重みに戻ります。
+summary: 各段階の後、移行先の Pod が減らず、エラーが増えないことを確認します。切り戻すと最初の重みに戻ります。
 parameters.namespace: Namespace
 parameters.service: リクエストが失敗している Service
 parameters.route: ルートの種類と名前
@@ -12,3 +12,8 @@ parameters.pods: 移行先に必要な Ready な Pod の数
 parameters.hold: 各段階の後に様子を見る時間
 shift.title: ${params.from} から ${params.to} へ ${percent} % を移行
 copes.title: 重みと ${params.to} の Pod 数が保たれることを確認
+restore.title: 最初の重みを復元
+parameters.errorRate: 失敗するリクエストの割合を返す PromQL
+baseline.title: 切り替え前のエラー率を確認（Prometheus にある場合）
+noWorse.title: エラー率の上昇が 1 ポイント以内であることを確認
+compared.message: Prometheus が応答しなくなりました。

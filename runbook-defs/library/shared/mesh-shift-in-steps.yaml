@@ -1,6 +1,6 @@
 block: mesh-shift-in-steps
 title: Move traffic in steps
-summary: After each step the good destination must keep its pods for a while. An undo puts the first weights back.
+summary: After each step the good destination must keep its pods for a while, and errors must not rise. An undo puts the first weights back.
 parameters:
   namespace: { type: name, description: Its namespace }
   service: { type: name, description: The Service whose requests fail }
@@ -11,7 +11,15 @@ parameters:
   percents: { type: list, of: int, max: 5, description: How much is moved after each step }
   pods: { type: int, description: The Ready pods that it needs }
   hold: { type: duration, min: 5s, max: 15m, description: How long to watch after each step }
+  errorRate: { type: text, max: 4000, description: PromQL for the share of requests that fail }
 steps:
+  - id: baseline
+    title: The error rate before the first step, if Prometheus has it
+    when: size(params.percents) > 1
+    action: prometheus.query
+    with: { query: "${params.errorRate}" }
+    timeout: 1m
+    on-failure: continue
   - id: each
     foreach: { in: params.percents, as: percent, max: 5 }
     steps:
@@ -24,6 +32,7 @@ steps:
             weights: "${params.weights}", percent: "${percent}" }
         undo:
           - id: restore
+            title: Put the first weights back
             action: mesh.shift
             with:
               { namespace: "${input.namespace}", route: "${input.route}", from: "${input.from}", to: "${input.to}",
@@ -38,3 +47,12 @@ steps:
         every: '${params.hold < duration("1m") ? duration("5s") : duration("20s")}'
         stable: ${params.hold}
         within: ${params.hold + duration("5m")}
+      - id: noWorse
+        title: The error rate has not risen by more than one percentage point
+        when: percent < 100 && steps.baseline.found.orValue(false)
+        action: prometheus.query
+        with: { query: "${params.errorRate}" }
+        until: result.found && result.value <= steps.baseline.value.orValue(0.0) + 0.01
+        within: 1m                        # then the run is held
+        on-failure: continue              # else no run could start without Prometheus
+      - { id: compared, assert: state.noWorse != "failed", message: Prometheus stopped answering., on-failure: hold }

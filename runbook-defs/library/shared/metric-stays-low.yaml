@@ -18,3 +18,5 @@ steps:
     within: ${params.steady + duration("10m")}
     on-failure: continue                  # else no run could start without Prometheus
   - { id: measured, assert: state.low != "failed", message: Prometheus stopped answering., on-failure: hold }
+outputs:
+  checked: state.low == "done"            # if false, the caller has to say so

@@ -18,6 +18,9 @@ outputs:
     : steps.object.labels[?"eks.amazonaws.com/compute-type"].orValue("") == "fargate" ? "fargate"
     : steps.object.instanceId == "" ? "hybrid"
     : "eks.amazonaws.com/nodegroup" in steps.object.labels ? "managed-group" : "auto-scaling-group"
+  pool: >-                                # the labels that its replacement has too
+    ["eks.amazonaws.com/nodegroup", "eks.amazonaws.com/compute-type", "karpenter.sh/nodepool"]
+    .map(key, {"key": key, "value": steps.object.labels[?key].orValue("")})
   uid: steps.object.uid
   instance: steps.object.instanceId
   conditions: steps.object.conditions.map(c, c + "=" + steps.object.conditions[c]).join(", ")

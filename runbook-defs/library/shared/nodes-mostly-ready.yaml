@@ -1,11 +1,11 @@
 guard: nodes-mostly-ready
-title: At most 20 % of the nodes are NotReady
+title: At most one node, or 20 % of them, are NotReady
 steps:
   - id: nodes
     action: kubernetes.list
     with: { kind: Node, limit: 5000 }
     keep: { all: size(result.items), ill: "size(result.items.filter(n, !n.ready))" }
-  - assert: steps.nodes.ill * 5 <= steps.nodes.all
+  - assert: steps.nodes.ill <= 1 || steps.nodes.ill * 5 <= steps.nodes.all
     message: >-
       ${steps.nodes.ill} of ${steps.nodes.all} nodes are NotReady, which is more than 20 %.
       Look at the network, the zone and the control plane first.

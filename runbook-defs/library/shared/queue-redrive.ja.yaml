@@ -12,3 +12,5 @@ moved.title: 再送の完了を確認
 moved.give-up: >-
   再送が止まりました: ${result.results[0].status} ${result.results[0].failureReason}
 empty.title: メッセージが戻ってこないことを確認
+move.title: デッドレターを再送
+cancel.title: デッドレターの再送を中止

@@ -12,6 +12,7 @@ steps:
   - when: steps.dead.messages > 0
     steps:
       - id: move
+        title: Send the dead letters again
         gate: >-
           Send the ${steps.dead.messages} messages of ${params.name} again, ${params.rate} a second? The partner may
           have processed some of them already: agree only if duplicates do no harm.
@@ -27,6 +28,7 @@ steps:
             action: aws.call
             with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.dead.arn}" } }
           - id: cancel
+            title: Stop sending the dead letters
             when: steps.running.results.exists(t, t.status == "RUNNING")
             action: aws.call
             with: { service: sqs, operation: CancelMessageMoveTask, params: { taskHandle: "${steps.running.results[0].taskHandle}" } }

@@ -17,3 +17,6 @@ faster.gate: >-
   ${params.id} を ${vars.was.iops} IOPS から ${vars.iops} IOPS、${vars.throughput} MiB/s に上げますか？
   以降の費用が増えます。
 modify.undo: EBS は数時間、次の変更を受け付けません。後で手作業で下げてください。
+faster.title: スナップショットを取得してボリュームを高速化
+modify.title: IOPS とスループットを引き上げ
+notGp2.message: ${params.id} は gp2 で、IOPS はサイズで決まります。gp3 に変更してください。停止は不要です。

@@ -24,6 +24,9 @@ steps:
         max([vars.was.iops, min([vars.was.iops * params.percent / 100,
         vars.was.size * (vars.was.volumeType == "io1" ? 50 : 500), vars.was.volumeType == "gp3" ? 16000 : 32000])])
   - set: { throughput: "max([vars.was.throughput, min([vars.was.throughput * params.percent / 100, vars.iops / 4, 1000])])" }
+  - id: notGp2
+    assert: vars.was.volumeType != "gp2"
+    message: ${params.id} is a gp2 volume, whose IOPS follow its size. Convert it to gp3, which needs no downtime.
   - id: possible
     assert: vars.was.volumeType in ["gp3", "io1", "io2"] && (vars.iops > vars.was.iops || vars.throughput > vars.was.throughput)
     message: ${params.id} (${vars.was.volumeType}, ${vars.was.iops} IOPS) cannot be made faster here. Change its type or size.
@@ -35,12 +38,14 @@ steps:
         ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and its instance reports no limit. It would raise
         them to ${vars.iops} and ${vars.throughput}. Look at what reads and writes so much, such as a backup.
   - id: faster
+    title: Take a snapshot and speed the volume up
     gate: Raise ${params.id} from ${vars.was.iops} to ${vars.iops} IOPS, with ${vars.throughput} MiB/s? It costs more from then on.
     guards:
       - volume-modifiable: { id: "${params.id}" }
     steps:
       - { id: snapshot, run: volume-snapshot, with: { id: "${params.id}" } }
       - id: modify
+        title: Raise IOPS and throughput
         action: aws.ec2.grow-volume
         with: { volumeId: "${params.id}", iops: "${vars.iops}", throughput: "${vars.throughput}" }
         undo: { none: EBS takes no other change for hours. Lower the values by hand later. }

@@ -16,3 +16,4 @@ finding.message: >-
   を確認します。ワークロードのリクエストを見直してください。
 prune.gate: ${params.node} の逼迫は解消しました。終了から 10 分を過ぎた ${params.workload} の Pod を削除しますか？
 cleared.message: 終了済みの Pod を ${steps.prune.count} 個削除しました。${params.workload} は正常です。
+prune.title: 終了済みの Pod を削除

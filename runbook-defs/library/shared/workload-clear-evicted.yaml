@@ -28,6 +28,7 @@ steps:
         ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete
         the ended pods and check their replacements. Look at the requests of the workload.
   - id: prune
+    title: Delete the pods that have ended
     gate: The pressure on ${params.node} is over. Delete the pods of ${params.workload} that ended over 10 minutes ago?
     action: kubernetes.prune-pods
     with: { namespace: "${params.namespace}", selector: "${params.selector}" }

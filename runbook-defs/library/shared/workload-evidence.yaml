@@ -1,5 +1,5 @@
 block: workload-evidence
-title: Seal the logs, manifest and events of a pod
+title: Save the logs, manifest and events of a pod as evidence
 summary: What cannot be read or sealed stops nothing. What looks like a secret is masked.
 parameters:
   namespace: { type: name, description: Its namespace }

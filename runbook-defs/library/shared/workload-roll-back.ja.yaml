@@ -7,3 +7,6 @@ parameters.to: 戻し先のリビジョン
 deployment.title: Deployment を切り戻し
 statefulSet.title: StatefulSet を切り戻し
 daemonSet.title: DaemonSet を切り戻し
+deploymentUndo.title: Deployment を実行前のリビジョンに復元
+statefulSetUndo.title: StatefulSet を実行前のリビジョンに復元
+daemonSetUndo.title: DaemonSet を実行前のリビジョンに復元

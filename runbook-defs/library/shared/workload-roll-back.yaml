@@ -15,6 +15,7 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: deploymentUndo
+        title: Give the Deployment its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: statefulSet
@@ -26,6 +27,7 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: statefulSetUndo
+        title: Give the StatefulSet its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: StatefulSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: daemonSet
@@ -37,5 +39,6 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: daemonSetUndo
+        title: Give the DaemonSet its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: DaemonSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }

@@ -9,3 +9,6 @@ parameters.from: 現在のリビジョン。取り消すとここに戻る
 deployment.title: Deployment のメモリを変更
 statefulSet.title: StatefulSet のメモリを変更
 daemonSet.title: DaemonSet のメモリを変更
+deploymentUndo.title: Deployment を実行前のリビジョンに復元
+statefulSetUndo.title: StatefulSet を実行前のリビジョンに復元
+daemonSetUndo.title: DaemonSet を実行前のリビジョンに復元

@@ -17,6 +17,7 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: deploymentUndo
+        title: Give the Deployment its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: statefulSet
@@ -28,6 +29,7 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: statefulSetUndo
+        title: Give the StatefulSet its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: StatefulSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: daemonSet
@@ -39,5 +41,6 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: daemonSetUndo
+        title: Give the DaemonSet its revision from before the run
         action: kubernetes.rollout
         with: { op: undo, kind: DaemonSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }

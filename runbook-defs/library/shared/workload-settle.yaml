@@ -17,13 +17,15 @@ steps:
     every: 5s
     within: 2m
   - id: unblock
+    title: Delete the pods that block the rollout
     when: size(steps.seen.blocking) > 0
     gate:
       ask: ${params.workload} waits for broken pods of the old template. Delete them? Their claims stay.
       on-denied: continue
-    foreach: { in: steps.seen.blocking, as: pod, max: 20 }
+    foreach: { in: steps.seen.blocking, as: pod, max: 20 }   # one at a time; more than 20 fail the step
     steps:
       - id: delete
+        title: Delete ${pod.name}
         action: kubernetes.delete
         with: { kind: Pod, namespace: "${params.namespace}", name: "${pod.name}", uid: "${pod.uid}" }
         undo: { none: The StatefulSet starts the pod again. }

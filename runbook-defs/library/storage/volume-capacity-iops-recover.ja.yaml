@@ -35,3 +35,7 @@ resized.title: ファイルシステムの拡張を確認（Pod によるマウ�
 grown.message: >-
   ${params.volume} は ${vars.newGi}Gi になりました。マニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
+grow.title: スナップショットを取得してボリュームを拡張
+unchecked.message: >-
+  ${params.volume} は ${vars.newGi}Gi になりましたが、空き容量は未確認です。df で確認してください。サイズをマニフェストか volumeClaimTemplates
+  に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。

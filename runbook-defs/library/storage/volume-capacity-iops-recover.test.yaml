@@ -43,7 +43,7 @@ cases:
     people:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
-      - { at: resize, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: resize, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, ran: [snapshot/take], undone: [] }
 
   - name: a volume that is being modified is refused
@@ -52,7 +52,7 @@ cases:
     people:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
-      - { at: grow, by: taro, choose: abort, reason: the guard holds the run, after: 1m }
+      - { at: grow, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
   - name: a class that cannot grow is refused
@@ -107,8 +107,18 @@ cases:
       switched: { error: denied }
     people:
       - { at: efs/elastic, by: hanako, approve: true }
-      - { at: efs/switched, by: taro, choose: undo, reason: it did not help, after: 1m }
+      - { at: efs/switched, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
       ran: [efs/elastic]
       inputs: { efs/elastic/undo/bursting: { params: { fileSystemId: fs-01234567, throughputMode: bursting } } }
+
+  - name: the end says that the free space was not measured
+    answers: { prometheus.query: { error: invalid } }
+    people: [{ at: grow, by: hanako, approve: true }, { at: grow, by: taro, approve: true }]
+    expect: { outcome: done, message: NOT checked }
+
+  - name: a gp2 volume has to be converted
+    params: { need: speed }
+    answers: { speed/disk: { volumes: [{ volumeType: gp2, size: 100, iops: 300 }] } }
+    expect: { outcome: refused, message: Convert it to gp3, ran: [] }

@@ -10,7 +10,7 @@ summary: >-
 symptoms: [no space left on device, persistent volume is filling up, out of inodes, disk is slow, burst credits are used up]
 target: cluster
 max-duration: 6h
-premise:
+premise:                                  # checked again after approval; if false, the run ends
   - volume-still-full: { volume: "${params.volume}", full: '${params.need == "space" ? params.full : 0}' }
 parameters:
   volume:
@@ -85,6 +85,7 @@ steps:
             ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used} % full, in bytes or inodes. It would take a
             snapshot and grow it to ${vars.newGi}Gi. Look at what fills it and how fast: the next change may have to wait for hours.
       - id: grow
+        title: Take a snapshot and grow the volume
         gate: ${params.volume} is ${vars.used} % full. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.
         guards:
           - volume-modifiable: { id: "${steps.disk.id}" }
@@ -108,6 +109,13 @@ steps:
         every: 5s
         within: 15m
       - { id: room, run: metric-stays-low, with: { query: "${steps.disk.query}", below: "${double(params.full)}", steady: 5s } }
+      - id: unchecked
+        when: "!steps.room.checked"
+        finish:
+          outcome: done
+          message: >-
+            ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: look at df. Put the size into its
+            manifest or volumeClaimTemplates, and delete the snapshot "Tasuki ${run.id}" when it is no longer needed.
       - id: grown
         finish:
           outcome: done

@@ -27,15 +27,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the routes of a Service, and counts the Ready pods behind each destination. */
+/** Finds the routes of a Service, and counts the pods behind each destination. */
 public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final int MOST = 2_000;
-  private static final long UNKNOWN = -1;
+  private static final Counted UNKNOWN = new Counted(-1, -1);
+  private static final Counted NONE = new Counted(0, 0);
 
   @Override
   public ActionContract<Input, Output> contract() {
     return ReadRoute.CONTRACT;
   }
+
+  private record Counted(long ready, long pods) {}
 
   private record Found(RouteKind kind, GenericKubernetesResource route) {}
 
@@ -55,7 +58,7 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
       return new Output(List.of(), List.of(), new ManagedBy("", "", ""));
     }
     Found first = found.getFirst();
-    Map<String, Long> ready = new TreeMap<>();
+    Map<String, Counted> counts = new TreeMap<>();
     return new Output(
         found.stream()
             .map(one -> one.kind().kind + "/" + one.route().getMetadata().getName())
@@ -63,24 +66,28 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
         first.kind().backends(first.route()).stream()
             .limit(200)
             .map(
-                one ->
-                    new Destination(
-                        one.rule(),
-                        Heads.text(one.name(), 320),
-                        one.weight(),
-                        ready.computeIfAbsent(
-                            one.name(), _ -> ready(client, input.namespace(), one))))
+                one -> {
+                  Counted counted =
+                      counts.computeIfAbsent(
+                          one.name(), _ -> count(client, input.namespace(), one));
+                  return new Destination(
+                      one.rule(),
+                      Heads.text(one.name(), 320),
+                      one.weight(),
+                      counted.ready(),
+                      counted.pods());
+                })
             .toList(),
         ManagingTools.of(first.route()));
   }
 
-  private static long ready(KubernetesClient client, String namespace, Backend backend) {
+  private static Counted count(KubernetesClient client, String namespace, Backend backend) {
     if (!backend.host().matches(Patterns.DNS_LABEL)) {
       return UNKNOWN;
     }
     var service = client.services().inNamespace(namespace).withName(backend.host()).get();
     if (service == null) {
-      return 0;
+      return NONE;
     }
     Map<String, String> selector = service.getSpec().getSelector();
     if (selector.isEmpty()) {
@@ -105,10 +112,10 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
               .map(subset -> Tree.map(subset, "labels"))
               .toList();
     }
-    return subsets.isEmpty() ? 0 : readyPods(client, namespace, selector, subsets.getFirst());
+    return subsets.isEmpty() ? NONE : countPods(client, namespace, selector, subsets.getFirst());
   }
 
-  private static long readyPods(
+  private static Counted countPods(
       KubernetesClient client,
       String namespace,
       Map<String, String> service,
@@ -117,10 +124,12 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
         Stream.concat(service.entrySet().stream(), subset.entrySet().stream())
             .map(label -> label.getKey() + "=" + label.getValue())
             .toList();
-    return Listing.all(client.pods().inNamespace(namespace), "", String.join(",", labels), MOST)
-        .stream()
-        .filter(pod -> PodFields.ready(pod) && !PodFields.terminating(pod))
-        .count();
+    var pods =
+        Listing.all(client.pods().inNamespace(namespace), "", String.join(",", labels), MOST)
+            .stream()
+            .filter(pod -> !PodFields.finished(pod) && !PodFields.terminating(pod))
+            .toList();
+    return new Counted(pods.stream().filter(PodFields::ready).count(), pods.size());
   }
 
   /** None if the cluster does not have the kind. */

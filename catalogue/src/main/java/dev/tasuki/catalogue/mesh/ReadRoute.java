@@ -42,7 +42,7 @@ public final class ReadRoute {
           List<String> routes,
       @Describe(
               value = "The destinations of all its rules, in order.",
-              example = "[ { rule: 0, name: api/v2, weight: 20, ready: 0 } ]")
+              example = "[ { rule: 0, name: api/v2, weight: 20, ready: 0, pods: 3 } ]")
           @Bounds(max = "200")
           List<Destination> destinations,
       @Describe(value = "What would take a change back.", example = "{ tool: argocd, name: shop }")
@@ -64,5 +64,10 @@ public final class ReadRoute {
               value =
                   "Its Ready pods: 0 also if the Service or subset does not exist; -1 if that cannot be told from this namespace.",
               example = "0")
-          long ready) {}
+          long ready,
+      @Describe(
+              value =
+                  "Its pods, Ready or not, without those that end or have ended; -1 as for `ready`.",
+              example = "3")
+          long pods) {}
 }

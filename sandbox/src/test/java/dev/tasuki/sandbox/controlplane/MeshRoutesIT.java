@@ -87,9 +87,9 @@ class MeshRoutesIT {
 
     assertThat(read("api"))
         .containsExactly(
-            new Destination(0, "example.com", 100, -1),
-            new Destination(1, "api/v1", 60, 2),
-            new Destination(1, "api/v2", 40, 0));
+            new Destination(0, "example.com", 100, -1, -1),
+            new Destination(1, "api/v1", 60, 2, 2),
+            new Destination(1, "api/v2", 40, 0, 0));
     assertThat(read("other")).isEmpty();
   }
 
@@ -151,6 +151,6 @@ class MeshRoutesIT {
             shop.namespace(), "HTTPRoute/split", "new", "old", List.of(9L, 1L), 100));
 
     assertThat(read("web"))
-        .containsExactly(new Destination(0, "old", 10, 0), new Destination(0, "new", 0, 0));
+        .containsExactly(new Destination(0, "old", 10, 0, 0), new Destination(0, "new", 0, 0, 0));
   }
 }
