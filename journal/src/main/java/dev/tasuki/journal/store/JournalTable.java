@@ -8,14 +8,13 @@ import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalStore;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
 import org.slf4j.LoggerFactory;
 
 /** A table of PostgreSQL, which its owner makes. Writers need no right but SELECT and INSERT. */
@@ -77,7 +76,7 @@ final class JournalTable implements JournalStore {
       settings.setProperty("socketTimeout", "10");
       settings.setProperty("logServerErrorDetail", "false");
       settings.setProperty("ApplicationName", "tasuki-journal");
-      connection = Objects.requireNonNull(new Driver().connect(at.url(), settings));
+      connection = DriverManager.getConnection(at.url(), settings);
     }
     return connection;
   }
