@@ -28,7 +28,13 @@ final class CoversUsed implements Rule {
     List<Spot> inside =
         subject.outline().spots().stream().filter(spot -> spot.within(around)).toList();
     boolean childs = inside.stream().anyMatch(spot -> spot.step() instanceof Step.Run);
-    if (!cover.guards().isEmpty()
+    if (!cover.guards().isEmpty() && around.unwinding()) {
+      subject.warning(
+          RunbookError.UNUSED,
+          subject.sources().keyPlace(part, "guards"),
+          "guards are not read in \"undo\" or \"finally\"",
+          "write a read and an \"assert\" before this step");
+    } else if (!cover.guards().isEmpty()
         && !childs
         && inside.stream().noneMatch(spot -> subject.risks(spot.step(), Risk.DISRUPTIVE))) {
       subject.warning(

@@ -84,7 +84,22 @@ final class ParameterParser {
             min.flatMap(node -> bound("min", type.get(), node)),
             max.flatMap(node -> bound("max", type.get(), node)));
     List<Object> allowed = new ArrayList<>();
-    choices.forEach(node -> value("a choice", free, node).ifPresent(allowed::add));
+    // The choices of a list are those of its items.
+    Parameter item =
+        type.get() != ParameterType.LIST
+            ? free
+            : new Parameter(
+                name,
+                of.orElse(ParameterType.STRING),
+                Optional.empty(),
+                description,
+                optional,
+                Optional.empty(),
+                List.of(),
+                pattern,
+                Optional.empty(),
+                Optional.empty());
+    choices.forEach(node -> value("a choice", item, node).ifPresent(allowed::add));
     Parameter chosen = free.withValues(Optional.empty(), allowed);
     return Optional.of(
         chosen.withValues(preset.flatMap(node -> value("the default", chosen, node)), allowed));

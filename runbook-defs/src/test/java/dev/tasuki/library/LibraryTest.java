@@ -9,6 +9,7 @@ import dev.tasuki.definition.TriggerStart;
 import dev.tasuki.json.Json;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.trigger.TriggerMatcher;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -119,7 +121,7 @@ final class LibraryTest {
         .isEmpty();
     assertThat(
             TriggerMatcher.match(
-                    nodeReplace().definition(), "grafana", alert("KubeNodeNotReady", Map.of()))
+                    nodeReplace().definition(), "datadog", alert("KubeNodeNotReady", Map.of()))
                 .matches())
         .isEmpty();
     assertThat(
@@ -186,6 +188,43 @@ final class LibraryTest {
 
     assertThat(library.problems()).isEmpty();
     assertThat(library.find("mine")).isPresent();
+  }
+
+  private static List<Problem> checked(String body) {
+    String head = "runbook: a\ntitle: A\ncategory: c\nowner: '@sre'\ntarget: cluster\n";
+    return Library.check(
+        List.of(new SourceText("a.yaml", head + body)),
+        List.of(),
+        StandardCatalogue.get(),
+        Optional.empty());
+  }
+
+  @Test
+  void theChoicesOfAListAreThoseOfItsItems() {
+    String body =
+        """
+        parameters: { zones: { type: list, of: string, choices: [a, b, c], default: ZONES } }
+        steps: [{ finish: { outcome: done, message: "${size(params.zones)}" } }]
+        """;
+
+    assertThat(checked(body.replace("ZONES", "[a, c]"))).isEmpty();
+    assertThat(checked(body.replace("ZONES", "[a, d]")))
+        .anyMatch(problem -> problem.message().contains("one of: a, b, c"));
+  }
+
+  @Test
+  void aGuardThatAnUndoWouldNotReadIsNamed() {
+    String body =
+        """
+        steps:
+          - id: aside
+            action: kubernetes.cordon
+            with: { node: n1 }
+            undo: [{ id: back, action: kubernetes.uncordon, with: { node: n1 }, guards: [nodes-mostly-ready] }]
+        """;
+
+    assertThat(checked(body))
+        .anyMatch(problem -> problem.message().startsWith("guards are not read"));
   }
 
   @Test
