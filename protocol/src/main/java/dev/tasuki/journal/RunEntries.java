@@ -26,7 +26,7 @@ public record RunEntries(
   /** The detail that names a sealed answer in the payload store. */
   public static final String SEALED = "sealed";
 
-  /** A child's start names no person, since nobody signed it. */
+  /** A child's start names no person, since nobody signed it. A reset makes no second start. */
   public JournalEntry start(Signed<StartRecord> signed, boolean child) {
     StartRecord start = signed.body();
     Map<String, Object> details =
@@ -34,12 +34,13 @@ public record RunEntries(
     details.put(DEFINITION, start.definitionDigest());
     details.put("firstRunId", run.firstRunId());
     return entry(
-        "start",
-        "",
-        "",
-        child ? "" : start.requester().name(),
-        SignedEntries.withReason(start.mode().word(), start.reason()),
-        details);
+            "start",
+            "",
+            "",
+            child ? "" : start.requester().name(),
+            SignedEntries.withReason(start.mode().word(), start.reason()),
+            details)
+        .once(run.firstRunId());
   }
 
   public JournalEntry question(RunView.Question asked) {
