@@ -315,6 +315,12 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <dependency>
+        <!-- Temporal and Slack's client want different ones, and the archive has each jar once. -->
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>2.12.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
