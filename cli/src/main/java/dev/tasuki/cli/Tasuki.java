@@ -115,7 +115,7 @@ public final class Tasuki implements Runnable {
   static int run(Terminal terminal, String... arguments) {
     Messages messages = Messages.of(Tasuki.class, terminal.language());
     CommandLine line =
-        new CommandLine(new Tasuki(terminal), new CommandFactory(terminal, messages));
+        commands(new Tasuki(terminal), new CommandFactory(terminal, messages), arguments);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));
@@ -133,6 +133,22 @@ public final class Tasuki implements Runnable {
       return ExitCode.WRONG_USAGE.number();
     }
     return line.execute(arguments);
+  }
+
+  /**
+   * Only the command that is named, if one is: to read the options of all takes longer than most
+   * commands.
+   */
+  private static CommandLine commands(Tasuki root, CommandFactory factory, String[] arguments) {
+    for (Class<?> command : Tasuki.class.getAnnotation(Command.class).subcommands()) {
+      if (arguments.length > 0
+          && command != CompletionCommand.class
+          && command.getAnnotation(Command.class).name().equals(arguments[0])) {
+        return new CommandLine(CommandSpec.wrapWithoutInspection(root).name("tasuki"), factory)
+            .addSubcommand(command);
+      }
+    }
+    return new CommandLine(root, factory);
   }
 
   /** Without a command: how it is used. */
