@@ -156,7 +156,11 @@ public final class Library {
         problemsOf(
             files, FilesChecker.check(List.of(files, others, needed), catalogue, configuration));
     // The nearest name to an unknown one may be that of any shipped file.
-    return found.stream().noneMatch(problem -> problem.code() == RunbookError.FILE_UNKNOWN)
+    return found.stream()
+            .noneMatch(
+                problem ->
+                    problem.code() == RunbookError.FILE_UNKNOWN
+                        || problem.code() == RunbookError.RUNBOOK_UNKNOWN)
         ? found
         : problemsOf(
             files,
