@@ -67,7 +67,7 @@ class ClusterPackagesTest {
               Map.entry("aws.sdk", Set.of(AWS_CALL)),
               Map.entry("certmanager", Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry("helm", Set.of(ACCESS, VIEW, CONTAINER)),
-              Map.entry("mesh", Set.of(ACCESS, VIEW, CONTAINER))));
+              Map.entry("mesh", Set.of(ACCESS, VIEW, READ, OBJECT, CONTAINER))));
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

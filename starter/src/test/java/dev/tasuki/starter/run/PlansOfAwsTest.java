@@ -4,20 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.library.Library;
+import dev.tasuki.check.RunbookChecker;
 import dev.tasuki.record.Target;
+import dev.tasuki.yaml.SourceText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class PlansOfAwsTest {
+  private static final String RUNBOOK =
+      """
+      runbook: snapshot
+      title: Take a snapshot
+      category: databases
+      owner: "@sre"
+      target: account
+      parameters: { database: { type: name } }
+      steps:
+        - id: take
+          action: aws.call
+          with:
+            service: rds
+            operation: CreateDBClusterSnapshot
+            params: { dbClusterIdentifier: "${params.database}", dbClusterSnapshotIdentifier: before }
+          undo: { none: It stays. }
+      """;
+
   @Test
   void aCallWithoutATitleIsNamedByItsOperation() {
     PlanAnswer plan =
         Plans.of(
-            Library.load(List.of(), StandardCatalogue.get())
-                .find("db-failover")
+            RunbookChecker.check(new SourceText("snapshot.yaml", RUNBOOK), StandardCatalogue.get())
+                .runbook()
                 .orElseThrow()
                 .pin(),
             new Target("prod", "account", "prod", "eu-west-1", "production", "@sre"),
@@ -26,6 +45,6 @@ final class PlansOfAwsTest {
             List.of());
     assertThat(plan.changes())
         .extracting(PlanAnswer.Change::title)
-        .contains("rds SwitchoverGlobalCluster", "Fail over the cluster orders");
+        .containsExactly("rds CreateDBClusterSnapshot");
   }
 }

@@ -30,8 +30,11 @@ cases:
   - name: a drill pages nobody
     drill: true
     expect: { ran: [tell/say] }
-  - name: one ill node of four is too many
+  - name: one ill node is never too many
     answers: { nodes-mostly-ready/nodes: { items: [{}, { ready: true }, { ready: true }, { ready: true }] } }
+    expect: { outcome: done }
+  - name: two ill nodes of four are too many
+    answers: { nodes-mostly-ready/nodes: { items: [{}, {}, { ready: true }, { ready: true }] } }
     more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
     expect: { outcome: aborted, ran: [] }
   - name: our own alert and that of another cluster do not count
