@@ -11,7 +11,7 @@ image:
 # tasuki.yml, as docs/configuration.md describes it. The chart itself adds "runbooks", "evidence", and where processes listen.
 config: {}
 
-runbooks:                       # your own; the shipped ones are always there
+runbooks:                       # your own; the shipped ones come with the image
   configMap: ""                 # an existing ConfigMap, each key a file of the language
   bundle: ""                    # the key that holds a reviewed bundle, which then stands in the place of single files
 

@@ -10,7 +10,8 @@ links:                               # what people click in messages
   temporal-ui: http://localhost:8233 # <-- Temporal's Web UI
   starter: http://localhost:8080     # <-- where people reach the starter
 
-runbooks: []                         # <-- folders with runbooks of your own, such as [runbooks]; the shipped ones are always there
+runbooks: []                         # <-- folders with runbooks of your own, such as [runbooks]
+# shipped: [nodes, pods]             # only these of the shipped runbooks or categories; left out: all
 
 clusters:
   staging:                           # <-- a name of your choice for each cluster
