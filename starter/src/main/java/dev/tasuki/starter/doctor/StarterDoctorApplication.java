@@ -28,7 +28,7 @@ import java.util.TreeMap;
 
 /** Looks at what a starter needs, and writes what it finds: {@code CONFIGURATION REPORT}. */
 public final class StarterDoctorApplication {
-  private static final Duration LONGEST = Duration.ofSeconds(20);
+  private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final int WRONG = 2;
 
   private StarterDoctorApplication() {}

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** Looks at what a worker needs, and writes what it finds: {@code CONFIGURATION REPORT}. */
 public final class WorkerDoctorApplication {
   /** An API server that is away takes three seconds, and one that hangs fifteen. */
-  private static final Duration LONGEST = Duration.ofSeconds(20);
+  private static final Duration LONGEST = Duration.ofSeconds(60);
 
   private static final int WRONG = 2;
 
