@@ -131,6 +131,7 @@ final class FreezesIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aFreezeOfTheCalendarHoldsADrainMidwayAndDoesNotStopItsUndo(Sandbox sandbox)
       throws Exception {
     Recovery recovery = Recovery.ofSomeNode(sandbox);

@@ -65,6 +65,7 @@ final class KillIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aKilledStarterChangesNothingForRunsThatAreUnderWay(Sandbox sandbox) {
     round(sandbox, Sandbox::killStarter, (_, barrier) -> barrier.release(), Sandbox::startStarter);
   }

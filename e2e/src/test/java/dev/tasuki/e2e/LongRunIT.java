@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On a server to which every history is long: to people, its executions are one run. */
 @Timeout(600)
+@OnlyInKillMatrix
 final class LongRunIT {
   /** Events; the shipped recovery takes a good hundred. */
   private static final int LONG = 24;

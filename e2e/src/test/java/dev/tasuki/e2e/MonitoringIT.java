@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rules and dashboards of {@code deploy/monitoring} against the metrics that processes print. */
 @Timeout(600)
+@OnlyInKillMatrix
 final class MonitoringIT {
   private static final Path MONITORING =
       SharedSandbox.home().resolve("deploy").resolve("monitoring");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
+@OnlyInKillMatrix
 final class PermissionsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SPREAD = "spread";

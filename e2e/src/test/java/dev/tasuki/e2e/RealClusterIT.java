@@ -84,6 +84,7 @@ final class RealClusterIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aDrainOfAHundredPodsOverThreeKilledWorkersEvictsEachPodOnce() {
     String node = crowded();
     Recovery recovery = Recovery.of(sandbox, node);

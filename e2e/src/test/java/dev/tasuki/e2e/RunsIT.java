@@ -222,6 +222,7 @@ final class RunsIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void withTemporalDownAPostIsToldToComeAgainAndNothingIsLost(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     sandbox.killTemporal();

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that comes from the first release, and after {@code tasuki setup}.
  */
 @Timeout(900)
+@OnlyInKillMatrix
 final class SearchAttributesIT {
   private static final int NODES = 30;
   private static final Duration PATIENCE = Duration.ofMinutes(2);

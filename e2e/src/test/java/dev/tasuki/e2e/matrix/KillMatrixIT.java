@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.json.Json;
 import dev.tasuki.run.RunView;
 import java.io.IOException;
@@ -123,6 +124,7 @@ final class KillMatrixIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aLockThatIsHandedOver() {
     for (LedgerAction kind : ALL ? KINDS : List.of(LedgerAction.PROBE)) {
       new Handover(rig, kind).whileItsHolderIsHit();

@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.run.RunState;
@@ -16,19 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Sixty runs want one lock, 200 with {@code -Pkill-matrix}. A tenth of them is terminated and a
- * tenth deleted, two while they have it and a change of theirs is in the wire; the worker is killed
- * once.
+ * 200 runs want one lock. A tenth of them is terminated and a tenth deleted, two while they have it
+ * and a change of theirs is in the wire; the worker is killed once.
  */
 @Timeout(400)
+@OnlyInKillMatrix
 final class LockStormIT {
-  private static final int RUNS = KillMatrixIT.ALL ? 200 : 60;
+  private static final int RUNS = 200;
 
   /** Places in the queue of the runs to which something happens while they have the lock. */
   private static final int TERMINATED = 3;
 
   private static final int DELETED = 7;
-  private static final int INTERRUPTED = KillMatrixIT.ALL ? 110 : 35;
+  private static final int INTERRUPTED = 110;
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final PinnedRunbook RUNBOOK = MatrixRunbook.locked(LedgerAction.SAFE, "storm");

@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.process.Await;
@@ -19,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Many more runs wait for approval than the worker keeps in memory. By default 300 over a cache of
- * 90; {@code mvn verify -Pkill-matrix} plays 2,000 over 600. What it measured is printed.
+ * Many more runs wait for approval than the worker keeps in memory: 2,000 over 600. What it
+ * measured is printed.
  */
 @Timeout(1800)
+@OnlyInKillMatrix
 final class ParkedRunsIT {
-  private static final boolean ALL = Boolean.getBoolean("tasuki.kill-matrix");
-  private static final int RUNS = ALL ? 2_000 : 300;
-  private static final int CACHED = ALL ? 600 : 90;
+  private static final int RUNS = 2_000;
+  private static final int CACHED = 600;
 
   /** How many people answer at the same time. */
   private static final int PEOPLE = 20;

@@ -1,0 +1,16 @@
+package dev.tasuki.e2e;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** A test that takes too long for every build. */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@EnabledIfSystemProperty(
+    named = "tasuki.kill-matrix",
+    matches = "true",
+    disabledReason = "mvn verify -Pkill-matrix plays it")
+public @interface OnlyInKillMatrix {}
