@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class ManyAccountsIT {
   private static final List<String> REGIONS =
       List.of("ap-northeast-1", "eu-west-1", "us-east-1", "us-west-2");
+  private static final List<String> EIGHT_REGIONS =
+      Stream.concat(REGIONS.stream(), Stream.of("eu-west-2", "eu-west-3", "us-east-2", "us-west-1"))
+          .toList();
   private static final List<String> ACCOUNTS =
       IntStream.rangeClosed(10, 30).mapToObj(n -> "a" + n).toList();
 
@@ -86,7 +90,7 @@ final class ManyAccountsIT {
                           "environment",
                           name.equals(FORBIDDEN) ? "staging" : "production",
                           "regions",
-                          REGIONS,
+                          EIGHT_REGIONS,
                           "endpoint",
                           sandbox.aws().url(),
                           "access-key-id",
@@ -192,7 +196,7 @@ final class ManyAccountsIT {
   }
 
   /**
-   * A read of each of the 50 largest services that have one without parameters, in four regions.
+   * A read of each of the 25 largest services that have one without parameters, in eight regions.
    */
   private static String manyClients() {
     List<Map<String, Object>> reads =
@@ -226,14 +230,14 @@ final class ManyAccountsIT {
                                         name,
                                         "region",
                                         "${region}"))))
-            .limit(50)
+            .limit(25)
             .toList();
     Map<String, Object> loop =
         Map.of(
             "id",
             "regions",
             "foreach",
-            Map.of("in", REGIONS, "as", "region", "at-most", 4),
+            Map.of("in", EIGHT_REGIONS, "as", "region", "at-most", 4),
             "steps",
             reads);
     return "runbook: many-clients\ntitle: Read many services\ncategory: pod\nowner: '@platform-sre'\ntarget: account\nsteps: "

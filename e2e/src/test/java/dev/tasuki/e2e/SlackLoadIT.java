@@ -134,7 +134,8 @@ final class SlackLoadIT {
         new StringBuilder(
             "\nslack:\n  app-token: file:"
                 + Files.writeString(
-                    folder.resolve("app-token"), sandbox.slack().standIn().appToken())
+                    Files.createTempFile(folder, "app-token", ""),
+                    sandbox.slack().standIn().appToken())
                 + "\n  channels:\n");
     for (int i = 0; i < channels.size(); i++) {
       Files.writeString(
