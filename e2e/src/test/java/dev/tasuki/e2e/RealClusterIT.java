@@ -72,11 +72,13 @@ final class RealClusterIT {
             cluster.spoil(KubernetesRequest::eviction, 1, new Fault.Cut(true)),
             cluster.spoil(RealClusterIT::listsPods, 1, status(410, "Expired", false)));
 
-    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    // Two of the faults let an eviction arrive, so the node needs two pods.
+    Recovery recovery = Recovery.of(sandbox, sandbox.makeNodeIll());
+    assertThat(recovery.pods()).hasSizeGreaterThan(1);
     String run = recovery.begin();
 
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
-    assertThat(faults).allMatch(BooleanSupplier::getAsBoolean);
+    assertThat(faults.stream().map(BooleanSupplier::getAsBoolean)).containsOnly(true);
   }
 
   private static Fault status(int code, String reason, boolean arrives) {
