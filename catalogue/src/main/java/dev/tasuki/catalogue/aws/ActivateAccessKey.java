@@ -1,12 +1,11 @@
 package dev.tasuki.catalogue.aws;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 import java.time.Instant;
 
 /**
@@ -39,22 +38,11 @@ public final class ActivateAccessKey {
   private ActivateAccessKey() {}
 
   public record Input(
-      @Describe(value = "Id of the key, which is no secret.", example = "AKIAIOSFODNN7EXAMPLE")
-          @Targets
-          @Bounds(pattern = "(AKIA|ASIA)[A-Z0-9]{12,124}")
-          String accessKeyId,
-      @Describe(value = "The IAM user it belongs to.", example = "deploy")
-          @Targets
-          @Bounds(pattern = "[A-Za-z0-9+=,.@_-]{1,64}")
-          String user) {}
+      @SameAs(DeactivateAccessKey.Input.class) String accessKeyId,
+      @SameAs(DeactivateAccessKey.Input.class) String user) {}
 
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
-      @Describe(
-              value = "When it was last used; the epoch for never.",
-              example = "2026-11-22T08:01:30Z")
-          Instant lastUsed,
-      @Describe(value = "The service it was last used with; empty for none.", example = "s3")
-          @Bounds(max = "64")
-          String lastUsedService) {}
+      @SameAs(DeactivateAccessKey.Output.class) Instant lastUsed,
+      @SameAs(DeactivateAccessKey.Output.class) String lastUsedService) {}
 }

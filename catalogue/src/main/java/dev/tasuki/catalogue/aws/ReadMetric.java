@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -55,10 +56,7 @@ public final class ReadMetric {
           @Preset("1m")
           @Bounds(min = "1m", max = "1d")
           Duration period,
-      @Describe(value = "The region; left out, the target's.", example = "eu-west-1")
-          @Preset("")
-          @Bounds(pattern = "([a-z]{2}(-[a-z]+)+-[0-9])?")
-          String region) {
+      @SameAs(CallAws.Input.class) String region) {
     public Input {
       dimensions = Collections.unmodifiableSortedMap(new TreeMap<>(dimensions));
     }

@@ -1,12 +1,11 @@
 package dev.tasuki.catalogue.aws;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.SameAs;
 
 /**
  * {@code aws.iam.release-principal}: deletes the inline policy of this incident. Whoever has the
@@ -39,17 +38,8 @@ public final class ReleasePrincipal {
   private ReleasePrincipal() {}
 
   public record Input(
-      @Describe(value = "ARN of the user or role.", example = "arn:aws:iam::111122223333:role/api")
-          @Targets
-          @Bounds(
-              pattern = "arn:aws(-[a-z]+)*:iam::[0-9]{12}:(user|role)/[A-Za-z0-9+=,.@_/-]{1,512}")
-          String principal,
-      @Describe(
-              value = "Names the policy, so that it can be taken away; one for each incident.",
-              example = "INC-2026-0142")
-          @Targets
-          @Bounds(pattern = "[A-Za-z0-9][A-Za-z0-9_.-]{0,62}")
-          String incident) {}
+      @SameAs(ContainPrincipal.Input.class) String principal,
+      @SameAs(ContainPrincipal.Input.class) String incident) {}
 
   public record Output(
       @Describe(value = "False if there was no such policy.", example = "true") boolean changed) {}

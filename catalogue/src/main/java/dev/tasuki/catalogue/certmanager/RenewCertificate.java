@@ -7,9 +7,11 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.kubernetes.Rollout;
 import java.time.Duration;
 
 /**
@@ -54,10 +56,7 @@ public final class RenewCertificate {
           @Targets
           @Bounds(pattern = Patterns.NAME)
           String certificate,
-      @Describe(value = "Its namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(Rollout.Input.class) String namespace,
       @Describe(value = "How long issuing may take.", example = "5m")
           @Preset("5m")
           @Bounds(min = "5s", max = "1h")
@@ -80,8 +79,7 @@ public final class RenewCertificate {
       @Describe(value = "UID of the Certificate.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
+      @SameAs(Rollout.Output.class) String resourceVersionBefore,
       @Describe(value = "Its version after it; it is cert-manager's last.", example = "184467")
           @Bounds(max = "64")
           String resourceVersion) {}

@@ -6,7 +6,9 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.kubernetes.object.FlatNode;
 
 /**
  * {@code kubernetes.cordon}: no new pods on a node. The node is marked as cordoned by this run; one
@@ -52,10 +54,5 @@ public final class CordonNode {
       @Describe(value = "UID of the node that is cordoned.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")
           String uid,
-      @Describe(
-              value =
-                  "The run that cordoned it, as workflow id and first run id; empty if no run did.",
-              example = "node-replace/prod-a/5f0c 0197b2c4")
-          @Bounds(max = "512")
-          String cordonedBy) {}
+      @SameAs(FlatNode.class) String cordonedBy) {}
 }

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
@@ -112,8 +113,6 @@ public final class DecideCsr {
           boolean changed,
       @Describe(value = "UID of the request.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
-      @Describe(value = "Its version after it.", example = "184467") @Bounds(max = "64")
-          String resourceVersion) {}
+      @SameAs(Rollout.Output.class) String resourceVersionBefore,
+      @SameAs(Rollout.Output.class) String resourceVersion) {}
 }

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import java.util.List;
 
@@ -38,10 +39,7 @@ public final class ForceDeletePod {
   private ForceDeletePod() {}
 
   public record Input(
-      @Describe(value = "Its namespace.", example = "shop")
-          @Targets
-          @Bounds(pattern = Patterns.DNS_LABEL)
-          String namespace,
+      @SameAs(Rollout.Input.class) String namespace,
       @Describe(value = "Its name.", example = "db-0") @Targets @Bounds(pattern = Patterns.NAME)
           String pod,
       @Describe(value = "The UID it has to have.", example = Patterns.UID_EXAMPLE)

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
@@ -96,8 +97,7 @@ public final class PatchObject {
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "UID of the object.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
+      @SameAs(Rollout.Output.class) String resourceVersionBefore,
       @Describe(value = "Its version after the change.", example = "184467") @Bounds(max = "64")
           String resourceVersion) {}
 }

@@ -78,8 +78,6 @@ public final class TaintNode {
           String because,
       @Describe(value = "UID of the node.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")
           String uid,
-      @Describe(value = "Its version before the change.", example = "184460") @Bounds(max = "64")
-          String resourceVersionBefore,
-      @Describe(value = "Its version after it.", example = "184467") @Bounds(max = "64")
-          String resourceVersion) {}
+      @SameAs(Rollout.Output.class) String resourceVersionBefore,
+      @SameAs(Rollout.Output.class) String resourceVersion) {}
 }

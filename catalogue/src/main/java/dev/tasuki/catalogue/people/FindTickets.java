@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import java.util.List;
 
 /** {@code ticket.find}: the newest tickets of a project that fit all that is given. */
@@ -50,14 +51,9 @@ public final class FindTickets {
 
   /** One ticket. */
   public record FoundTicket(
-      @Describe(value = "Its id at the tracker.", example = "OPS-1234") @Bounds(max = "64")
-          String id,
+      @SameAs(CreateTicket.Output.class) String id,
       @Describe(value = "Its title.", example = "Checkout fails") @Bounds(max = "250") String title,
       @Describe(value = "Its status.", example = "In progress") @Bounds(max = "63") String status,
       @Describe(value = "Its status means that it is done.", example = "false") boolean closed,
-      @Describe(
-              value = "Where it is shown.",
-              example = "https://tracker.example.com/browse/OPS-1234")
-          @Bounds(max = "2000")
-          String url) {}
+      @SameAs(CreateTicket.Output.class) String url) {}
 }

@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.people;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.SameAs;
 
 /** {@code ticket.get}: how a ticket stands. */
 public final class GetTicket {
@@ -29,11 +30,7 @@ public final class GetTicket {
       @Describe(value = "To whom it is assigned; empty for nobody.", example = "Hanako Yamada")
           @Bounds(max = "200")
           String assignee,
-      @Describe(
-              value = "Where it is shown.",
-              example = "https://tracker.example.com/browse/OPS-1234")
-          @Bounds(max = "2000")
-          String url,
+      @SameAs(CreateTicket.Output.class) String url,
       @Describe(value = "The day by which it is due; empty for none.", example = "2027-01-15")
           @Bounds(max = "10")
           String due) {}

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.slack.PostMessage;
 import java.util.List;
 
@@ -44,12 +45,7 @@ public final class NotifyPeople {
           @Preset("")
           @Bounds(max = "1500")
           String ja,
-      @Describe(
-              value = "Id of the channel; left out, the one that tasuki.yml announces runs in.",
-              example = "C012AB3CD")
-          @Preset("")
-          @Bounds(pattern = "([CG][A-Z0-9]{2,20})?")
-          String channel) {
+      @SameAs(PostMessage.Input.class) String channel) {
     public Input {
       to = List.copyOf(to);
     }

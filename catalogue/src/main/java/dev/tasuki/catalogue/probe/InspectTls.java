@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import java.time.Instant;
 import java.util.List;
 
@@ -24,9 +25,7 @@ public final class InspectTls {
   private InspectTls() {}
 
   public record Input(
-      @Describe(value = "Name or address.", example = "db.example.com")
-          @Bounds(pattern = Patterns.HOST)
-          String host,
+      @SameAs(TcpProbe.Input.class) String host,
       @Describe(value = "The port.", example = "443")
           @Preset("443")
           @Bounds(min = "1", max = "65535")

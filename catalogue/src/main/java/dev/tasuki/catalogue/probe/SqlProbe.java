@@ -4,8 +4,8 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Constant;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Secret;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +31,7 @@ public final class SqlProbe {
           @Constant
           @Bounds(pattern = "postgres|mysql|sqlserver")
           String engine,
-      @Describe(value = "Name or address.", example = "db.example.com")
-          @Bounds(pattern = Patterns.HOST)
-          String host,
+      @SameAs(TcpProbe.Input.class) String host,
       @Describe(value = "The port.", example = "5432")
           @Preset("5432")
           @Bounds(min = "1", max = "65535")

@@ -81,7 +81,5 @@ public final class CutOverDatabase {
 
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
-      @Describe(value = "Its host name.", example = "shop.c1a2b3.eu-west-1.rds.amazonaws.com")
-          @Bounds(max = "255")
-          String endpoint) {}
+      @SameAs(RestoreDatabase.Output.class) String endpoint) {}
 }

@@ -16,14 +16,4 @@ public record FlatAccount(
         String roleArn,
     @Describe(value = "Pods get its token unless they say otherwise.", example = "true")
         boolean mountsToken)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

@@ -21,14 +21,4 @@ public record FlatAttachment(
             example = "Volume is in use")
         @Bounds(max = "512")
         String message)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

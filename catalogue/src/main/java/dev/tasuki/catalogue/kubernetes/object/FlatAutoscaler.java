@@ -18,14 +18,4 @@ public record FlatAutoscaler(
     @Describe(value = "Replicas it asks for now.", example = "4") long desiredReplicas,
     @Describe(value = "It would ask for more or fewer than its bounds let it.", example = "false")
         boolean limited)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

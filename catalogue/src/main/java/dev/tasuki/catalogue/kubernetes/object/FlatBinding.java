@@ -18,18 +18,8 @@ public record FlatBinding(
     @Describe(value = "To whom, as Kind/name or Kind/namespace/name.", example = "[ User/mallory ]")
         @Bounds(max = "100")
         List<String> subjects)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatBinding {
     subjects = List.copyOf(subjects);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

@@ -22,18 +22,8 @@ public record FlatBudget(
             example = "{ app: api }")
         @Bounds(max = "50")
         Map<String, String> selector)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatBudget {
     selector = Collections.unmodifiableSortedMap(new TreeMap<>(selector));
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

@@ -22,18 +22,8 @@ public record FlatClaim(
     @Describe(value = "Size there is, in bytes.", example = "107374182400") long capacityBytes,
     @Describe(value = "Its access modes.", example = "[ ReadWriteOnce ]") @Bounds(max = "10")
         List<String> accessModes)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatClaim {
     accessModes = List.copyOf(accessModes);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

@@ -13,14 +13,4 @@ public record FlatEndpoints(
         String service,
     @Describe(value = "Endpoints that are ready.", example = "3") long readyEndpoints,
     @Describe(value = "Endpoints that are not ready.", example = "0") long notReadyEndpoints)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

@@ -23,14 +23,4 @@ public record FlatEvent(
     @Describe(value = "Normal or Warning.", example = "Warning") @Bounds(max = "32") String type,
     @Describe(value = "How often it was seen.", example = "4") long count,
     @Describe(value = "When it was last seen.", example = "2026-11-22T08:01:30Z") Instant lastSeen)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

@@ -17,14 +17,4 @@ public record FlatLease(
         Instant renewed,
     @Describe(value = "How long it holds from then, in seconds.", example = "40")
         long durationSeconds)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

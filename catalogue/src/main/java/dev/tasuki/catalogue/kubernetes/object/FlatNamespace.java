@@ -11,14 +11,4 @@ public record FlatNamespace(
     @JsonUnwrapped ObjectHead head,
     @Describe(value = "Active or Terminating.", example = "Active") @Bounds(max = "32")
         String phase)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

@@ -62,19 +62,9 @@ public record FlatNode(
     @Describe(value = "Memory that pods may request, in bytes.", example = "15700000000")
         long allocatableMemoryBytes,
     @Describe(value = "Pods that it may run.", example = "58") long allocatablePods)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatNode {
     conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
     taints = List.copyOf(taints);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

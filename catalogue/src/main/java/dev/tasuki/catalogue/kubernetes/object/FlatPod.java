@@ -70,19 +70,9 @@ public record FlatPod(
     @Describe(value = "Images of its containers.", example = "[ registry.example/api:1.7 ]")
         @Bounds(max = "50")
         List<String> images)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatPod {
     claims = List.copyOf(claims);
     images = List.copyOf(images);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

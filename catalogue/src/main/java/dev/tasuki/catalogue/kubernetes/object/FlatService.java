@@ -30,19 +30,9 @@ public record FlatService(
     @Describe(value = "The labels of the pods behind it.", example = "{ app: api }")
         @Bounds(max = "50")
         Map<String, String> selector)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatService {
     selector = Collections.unmodifiableSortedMap(new TreeMap<>(selector));
     ports = List.copyOf(ports);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

@@ -28,14 +28,4 @@ public record FlatVolume(
         String volumeId,
     @Describe(value = "Its size, in bytes.", example = "107374182400") long capacityBytes,
     @Describe(value = "It can only be used on one node.", example = "false") boolean local)
-    implements KubernetesObject {
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
-  }
-}
+    implements BuiltInObject {}

@@ -22,19 +22,9 @@ public record FlatWebhooks(
         boolean failsClosed,
     @Describe(value = "The longest that one of them may take, in seconds.", example = "10")
         long timeoutSeconds)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatWebhooks {
     webhooks = List.copyOf(webhooks);
     services = List.copyOf(services);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

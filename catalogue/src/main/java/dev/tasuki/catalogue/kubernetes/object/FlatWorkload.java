@@ -46,20 +46,10 @@ public record FlatWorkload(
                 "A GitOps tool owns it (Argo CD's or Flux's labels or annotations): a change here may be reverted.",
             example = "true")
         boolean managed)
-    implements KubernetesObject {
+    implements BuiltInObject {
   public FlatWorkload {
     selector = Collections.unmodifiableSortedMap(new TreeMap<>(selector));
     images = List.copyOf(images);
     containers = List.copyOf(containers);
-  }
-
-  @Override
-  public String namespace() {
-    return head.namespace();
-  }
-
-  @Override
-  public String name() {
-    return head.name();
   }
 }

@@ -4,24 +4,7 @@ import dev.tasuki.catalogue.TypeName;
 
 /** An object as runbooks see it. */
 @TypeName("kubernetes.KubernetesObject")
-public sealed interface KubernetesObject
-    permits FlatNode,
-        FlatPod,
-        FlatWorkload,
-        FlatEvent,
-        FlatBudget,
-        FlatAutoscaler,
-        FlatClaim,
-        FlatVolume,
-        FlatAttachment,
-        FlatService,
-        FlatEndpoints,
-        FlatNamespace,
-        FlatLease,
-        FlatAccount,
-        FlatBinding,
-        FlatWebhooks,
-        CustomObject {
+public sealed interface KubernetesObject permits BuiltInObject, CustomObject {
   /** Its namespace; empty where its kind has none. */
   String namespace();
 
