@@ -15,7 +15,11 @@ import dev.tasuki.catalogue.ActionContract;
  * @param <O> the contract's output
  */
 public sealed interface Hand<I extends Record, O> permits ReadingHand, PreparingHand {
-  ActionContract<I, O> contract();
+  /** The contract of the catalogue that has the input and the output of this hand. */
+  @SuppressWarnings("unchecked") // It is found by these two types.
+  default ActionContract<I, O> contract() {
+    return (ActionContract<I, O>) HandContracts.of(getClass());
+  }
 
   /**
    * Acts. One that changes something calls {@link Attempt#fence} directly before each change

@@ -2,7 +2,6 @@ package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.PauseAutosync.Input;
 import dev.tasuki.catalogue.argocd.PauseAutosync.Output;
@@ -19,11 +18,6 @@ import java.util.Map;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
 public record PauseAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PauseAutosync.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

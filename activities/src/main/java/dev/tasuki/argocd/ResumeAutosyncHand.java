@@ -2,9 +2,7 @@ package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
-import dev.tasuki.catalogue.argocd.ResumeAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Input;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -18,11 +16,6 @@ import java.util.Optional;
 
 /** Takes back this run's own pause of an automated sync. */
 public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ResumeAutosync.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

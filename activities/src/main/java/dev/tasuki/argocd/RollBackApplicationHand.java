@@ -2,7 +2,6 @@ package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.argocd.RollBackApplication.Input;
@@ -23,11 +22,6 @@ import java.util.TreeMap;
 /** Has Argo CD bring back what an Application had deployed before. */
 public record RollBackApplicationHand(KubernetesClients clients, InstantSource clock)
     implements ObjectHand<Input, OperationEnd> {
-
-  @Override
-  public ActionContract<Input, OperationEnd> contract() {
-    return RollBackApplication.CONTRACT;
-  }
 
   @Override
   public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {

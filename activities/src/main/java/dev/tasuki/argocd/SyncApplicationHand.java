@@ -2,7 +2,6 @@ package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication.Input;
@@ -23,11 +22,6 @@ import java.util.TreeMap;
 public record SyncApplicationHand(KubernetesClients clients, InstantSource clock)
     implements ObjectHand<Input, OperationEnd> {
   private static final int SHOWN = 10;
-
-  @Override
-  public ActionContract<Input, OperationEnd> contract() {
-    return SyncApplication.CONTRACT;
-  }
 
   @Override
   public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {

@@ -2,7 +2,6 @@ package dev.tasuki.argocd;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.TerminateOperation;
 import dev.tasuki.catalogue.argocd.TerminateOperation.Input;
@@ -20,11 +19,6 @@ public record TerminateOperationHand(KubernetesClients clients)
     implements ObjectHand<Input, Output> {
   private static final Map<String, Object> TERMINATE =
       Map.of("status", Map.of("operationState", Map.of("phase", ArgoApplication.TERMINATING)));
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return TerminateOperation.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

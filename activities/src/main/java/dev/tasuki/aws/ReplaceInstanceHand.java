@@ -9,7 +9,6 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.aws.GroupMembers.Member;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.aws.call.AwsCalls;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.ReplaceInstance;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Input;
 import dev.tasuki.catalogue.aws.ReplaceInstance.Output;
@@ -37,11 +36,6 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
     this.aws = aws;
     this.members = new GroupMembers(aws);
     this.nodes = new Nodes(clusters);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReplaceInstance.CONTRACT;
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.tasuki.certmanager;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.certmanager.RenewCertificate;
 import dev.tasuki.catalogue.certmanager.RenewCertificate.Input;
 import dev.tasuki.catalogue.certmanager.RenewCertificate.Output;
@@ -38,11 +37,6 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
     implements ObjectHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String ISSUING = "Issuing";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RenewCertificate.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.helm.HelmHistory;
 import dev.tasuki.catalogue.helm.HelmHistory.Input;
 import dev.tasuki.catalogue.helm.HelmHistory.Output;
 import dev.tasuki.catalogue.helm.HelmHistory.Revision;
@@ -21,11 +19,6 @@ import java.util.Set;
 public record HelmHistoryHand(ToolJob tool) implements PreparingHand<Input, Output> {
   private static final int MOST = 20;
   private static final Set<String> WAS_DEPLOYED = Set.of("deployed", "superseded");
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return HelmHistory.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

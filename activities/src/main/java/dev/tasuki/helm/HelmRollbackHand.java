@@ -3,8 +3,6 @@ package dev.tasuki.helm;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.helm.HelmRollback;
 import dev.tasuki.catalogue.helm.HelmRollback.Input;
 import dev.tasuki.catalogue.helm.HelmRollback.Output;
 import dev.tasuki.kubernetes.container.ToolJob;
@@ -15,11 +13,6 @@ import java.util.List;
 public record HelmRollbackHand(ToolJob tool) implements PreparingHand<Input, Output> {
   /** By which helm gives up before Kubernetes ends it: then it says why. */
   private static final Duration EARLIER = Duration.ofSeconds(15);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return HelmRollback.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

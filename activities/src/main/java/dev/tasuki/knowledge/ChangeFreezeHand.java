@@ -2,8 +2,6 @@ package dev.tasuki.knowledge;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.house.ChangeFreeze;
 import dev.tasuki.catalogue.house.ChangeFreeze.Input;
 import dev.tasuki.catalogue.house.ChangeFreeze.Output;
 import dev.tasuki.configuration.Freeze;
@@ -25,11 +23,6 @@ import java.util.function.Supplier;
 public record ChangeFreezeHand(
     Supplier<List<Freeze>> freezes, Function<String, Target> places, InstantSource clock)
     implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ChangeFreeze.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     Target own = attempt.call().target();

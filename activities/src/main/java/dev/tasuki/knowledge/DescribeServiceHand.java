@@ -2,8 +2,6 @@ package dev.tasuki.knowledge;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.house.DescribeService;
 import dev.tasuki.catalogue.house.DescribeService.Input;
 import dev.tasuki.catalogue.house.DescribeService.Output;
 import dev.tasuki.configuration.SystemKind;
@@ -21,11 +19,6 @@ public record DescribeServiceHand(Systems systems) implements ReadingHand<Input,
   private static final Output UNKNOWN =
       new Output(false, "", "", List.of(), List.of(), List.of(), "", "", List.of());
   private static final Pattern REFERENCE = Pattern.compile("(\\w+:)?([-\\w]+/)?\\w[-\\w.]*");
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DescribeService.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -3,8 +3,6 @@ package dev.tasuki.knowledge;
 import com.google.common.base.Suppliers;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.house.MatchRunbooks;
 import dev.tasuki.catalogue.house.MatchRunbooks.Candidate;
 import dev.tasuki.catalogue.house.MatchRunbooks.Input;
 import dev.tasuki.catalogue.house.MatchRunbooks.Output;
@@ -48,11 +46,6 @@ public final class MatchRunbooksHand implements ReadingHand<Input, Output> {
       }
     }
     return new RunbookSearch(library.runbooks().values());
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return MatchRunbooks.CONTRACT;
   }
 
   @Override

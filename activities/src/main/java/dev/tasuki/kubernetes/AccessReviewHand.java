@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.AccessReview;
 import dev.tasuki.catalogue.kubernetes.AccessReview.Input;
 import dev.tasuki.catalogue.kubernetes.AccessReview.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -27,11 +25,6 @@ public record AccessReviewHand(KubernetesClients clients) implements ReadingHand
           "(?<verb>[a-z*]{1,63}) (?<resource>[a-z0-9*-]{1,63})(\\.(?<group>[a-z0-9.-]{1,253}))?"
               + "(/(?<sub>[a-z0-9*-]{1,63}))?( (?<namespace>[a-z0-9-]{1,63}))?");
   private static final Set<String> READS = Set.of("get", "list", "watch");
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return AccessReview.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

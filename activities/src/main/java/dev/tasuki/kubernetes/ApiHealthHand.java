@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.ApiHealth;
 import dev.tasuki.catalogue.kubernetes.ApiHealth.Input;
 import dev.tasuki.catalogue.kubernetes.ApiHealth.Output;
@@ -34,11 +33,6 @@ public record ApiHealthHand(KubernetesClients clients, LongSupplier nanos)
   private static final Pattern MINOR = Pattern.compile("v[0-9]{1,4}\\.([0-9]{1,6}).*");
 
   private record Answer(int code, String body, long millis) {}
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ApiHealth.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

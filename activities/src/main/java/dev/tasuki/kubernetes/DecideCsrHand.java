@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
 import dev.tasuki.catalogue.kubernetes.DecideCsr.Input;
 import dev.tasuki.catalogue.kubernetes.DecideCsr.Output;
@@ -33,11 +32,6 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
   private static final String DENIED = "Denied";
   private static final String APPROVAL = "approval";
   private static final int LIST = 500;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DecideCsr.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.Events;
 import dev.tasuki.catalogue.kubernetes.Events.Input;
 import dev.tasuki.catalogue.kubernetes.Events.Output;
 import dev.tasuki.catalogue.kubernetes.Events.Report;
@@ -32,11 +30,6 @@ public record EventsHand(KubernetesClients clients, InstantSource clock)
     implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
   private static final int WORD = 128;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Events.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

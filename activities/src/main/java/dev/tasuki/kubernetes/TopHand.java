@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.Top;
 import dev.tasuki.catalogue.kubernetes.Top.Input;
 import dev.tasuki.catalogue.kubernetes.Top.Output;
 import dev.tasuki.catalogue.kubernetes.Top.Use;
@@ -35,11 +33,6 @@ import java.util.stream.Collectors;
 /** Asks the metrics API who uses how much. */
 public record TopHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final int READ = 10_000;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Top.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -4,7 +4,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.aws.call.AwsCalls;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.people.SendMail;
 import dev.tasuki.catalogue.people.SendMail.Input;
 import dev.tasuki.catalogue.people.SendMail.Output;
@@ -28,11 +27,6 @@ import java.util.stream.Stream;
 /** Sends one mail to people of tasuki.yml, and to addresses in the domains that it allows. */
 public record SendMailHand(Systems systems, AwsCalls aws, Addressees people)
     implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return SendMail.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     SystemClient client = systems.choose(input.system(), attempt, SystemKind.SMTP, SystemKind.SES);

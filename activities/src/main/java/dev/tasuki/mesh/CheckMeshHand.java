@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.RunJob;
-import dev.tasuki.catalogue.mesh.CheckMesh;
 import dev.tasuki.catalogue.mesh.CheckMesh.Finding;
 import dev.tasuki.catalogue.mesh.CheckMesh.Input;
 import dev.tasuki.catalogue.mesh.CheckMesh.Output;
@@ -25,11 +23,6 @@ import java.util.stream.Stream;
 public record CheckMeshHand(ToolJob tool) implements PreparingHand<Input, Output> {
   private static final List<String> LEVELS = List.of("error", "warning", "info");
   private static final int WORD = 128;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CheckMesh.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

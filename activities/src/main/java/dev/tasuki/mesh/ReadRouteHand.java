@@ -2,10 +2,8 @@ package dev.tasuki.mesh;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
-import dev.tasuki.catalogue.mesh.ReadRoute;
 import dev.tasuki.catalogue.mesh.ReadRoute.Destination;
 import dev.tasuki.catalogue.mesh.ReadRoute.Input;
 import dev.tasuki.catalogue.mesh.ReadRoute.Output;
@@ -32,11 +30,6 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
   private static final int MOST = 2_000;
   private static final Counted UNKNOWN = new Counted(-1, -1);
   private static final Counted NONE = new Counted(0, 0);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReadRoute.CONTRACT;
-  }
 
   private record Counted(long ready, long pods) {}
 

@@ -2,7 +2,6 @@ package dev.tasuki.mesh;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.mesh.ShiftRoute;
 import dev.tasuki.catalogue.mesh.ShiftRoute.Input;
 import dev.tasuki.catalogue.mesh.ShiftRoute.Output;
@@ -22,11 +21,6 @@ import java.util.stream.IntStream;
 
 /** Sets weights that follow from the input alone, so that a repeat moves nothing twice. */
 public record ShiftRouteHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ShiftRoute.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     String[] name = input.route().split("/", 2);

@@ -2,8 +2,6 @@ package dev.tasuki.monitoring;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.AlertState;
 import dev.tasuki.catalogue.alert.AlertState.Input;
 import dev.tasuki.catalogue.alert.AlertState.Output;
 import dev.tasuki.outbound.SystemAnswer;
@@ -13,11 +11,6 @@ import java.util.List;
 
 /** Says whether alerts fire. The one that started the run is found by its fingerprint. */
 public record AlertStateHand(MonitoringApis apis) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return AlertState.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     AlertmanagerApi api = apis.alertmanager(input.system(), attempt);

@@ -2,8 +2,6 @@ package dev.tasuki.monitoring;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.QueryAlerts;
 import dev.tasuki.catalogue.alert.QueryAlerts.Alert;
 import dev.tasuki.catalogue.alert.QueryAlerts.Input;
 import dev.tasuki.catalogue.alert.QueryAlerts.Output;
@@ -13,11 +11,6 @@ import java.util.Map;
 
 /** Reads the alerts that fire. */
 public record QueryAlertsHand(MonitoringApis apis) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return QueryAlerts.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     Map<String, String> matchers =

@@ -2,8 +2,6 @@ package dev.tasuki.monitoring;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.alert.QueryDatadog.Input;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Output;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
@@ -20,11 +18,6 @@ import java.util.TreeMap;
 
 /** Reads series from Datadog. Their tags become labels. */
 public record QueryDatadogHand(Systems systems) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return QueryDatadog.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     SystemClient client = systems.choose(input.system(), attempt, SystemKind.DATADOG);

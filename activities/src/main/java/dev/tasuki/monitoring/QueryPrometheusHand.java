@@ -2,8 +2,6 @@ package dev.tasuki.monitoring;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.QueryPrometheus;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Input;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Output;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
@@ -26,11 +24,6 @@ public record QueryPrometheusHand(MonitoringApis apis) implements ReadingHand<In
   private static final int USUAL_POINTS = 50;
   private static final int LONGEST_IN_URL = 2_000;
   private static final int SECONDS = 1_000;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return QueryPrometheus.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

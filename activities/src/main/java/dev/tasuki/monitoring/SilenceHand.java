@@ -4,8 +4,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.Silence;
 import dev.tasuki.catalogue.alert.Silence.Input;
 import dev.tasuki.catalogue.alert.Silence.Output;
 import dev.tasuki.outbound.OutsideText;
@@ -22,11 +20,6 @@ import java.util.TreeMap;
 
 /** Makes the one silence of a run and key, or makes it last longer. */
 public record SilenceHand(MonitoringApis apis) implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Silence.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     AlertmanagerApi api = apis.alertmanager(input.system(), attempt);

@@ -3,8 +3,6 @@ package dev.tasuki.monitoring;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.alert.Unsilence;
 import dev.tasuki.catalogue.alert.Unsilence.Input;
 import dev.tasuki.catalogue.alert.Unsilence.Output;
 import dev.tasuki.outbound.SystemAnswer;
@@ -13,11 +11,6 @@ import java.util.Map;
 
 /** Expires the silences of a run and key: replicas that were apart may each have made one. */
 public record UnsilenceHand(MonitoringApis apis) implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Unsilence.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     AlertmanagerApi api = apis.alertmanager(input.system(), attempt);

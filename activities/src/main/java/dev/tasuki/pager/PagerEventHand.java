@@ -4,8 +4,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.PagerEvent;
 import dev.tasuki.catalogue.people.PagerEvent.Input;
 import dev.tasuki.catalogue.people.PagerEvent.Output;
 import dev.tasuki.configuration.SystemKind;
@@ -28,11 +26,6 @@ import org.slf4j.LoggerFactory;
 public record PagerEventHand(Systems systems) implements PreparingHand<Input, Output> {
   private static final Logger LOG = LoggerFactory.getLogger(PagerEventHand.class);
   private static final String FIRST_SENT = "firstSent";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PagerEvent.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

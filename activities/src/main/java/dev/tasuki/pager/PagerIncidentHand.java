@@ -2,8 +2,6 @@ package dev.tasuki.pager;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.PagerIncident;
 import dev.tasuki.catalogue.people.PagerIncident.Input;
 import dev.tasuki.catalogue.people.PagerIncident.Output;
 import dev.tasuki.configuration.NamedSystem;
@@ -17,11 +15,6 @@ import java.util.stream.Stream;
 
 /** Reads how the newest incident of a key stands. */
 public record PagerIncidentHand(Systems systems) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PagerIncident.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     NamedSystem system =

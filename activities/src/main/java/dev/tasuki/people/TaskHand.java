@@ -3,8 +3,6 @@ package dev.tasuki.people;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.catalogue.people.DoTask.Input;
 import dev.tasuki.catalogue.people.DoTask.Output;
 import java.util.List;
@@ -12,11 +10,6 @@ import java.util.Map;
 
 /** Says what a task would ask; the run itself asks it. */
 public final class TaskHand implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DoTask.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     return Prepared.change(

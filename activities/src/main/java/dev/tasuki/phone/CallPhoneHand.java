@@ -6,7 +6,6 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.aws.call.AwsCalls;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.people.CallPhone;
 import dev.tasuki.catalogue.people.CallPhone.Input;
 import dev.tasuki.catalogue.people.CallPhone.Output;
@@ -37,11 +36,6 @@ public record CallPhoneHand(Systems systems, AwsCalls aws, Addressees people)
 
   /** What TwiML, SSML or a flow's template would interpret. */
   private static final Pattern MARKUP = Pattern.compile("[<>&{}\\x{FFFE}\\x{FFFF}]|\\$(?=\\.)");
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CallPhone.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -4,7 +4,6 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.probe.DnsLookup;
 import dev.tasuki.catalogue.probe.DnsLookup.Input;
 import dev.tasuki.catalogue.probe.DnsLookup.Output;
@@ -36,11 +35,6 @@ public record DnsLookupHand(ProbeSettings settings) implements ReadingHand<Input
   private static final Duration EACH = Duration.ofSeconds(3);
   private static final int TRIES = 3;
   private static final int MOST_RECORDS = 50;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DnsLookup.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

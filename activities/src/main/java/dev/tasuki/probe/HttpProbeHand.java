@@ -3,8 +3,6 @@ package dev.tasuki.probe;
 import com.google.common.base.Stopwatch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.probe.HttpProbe;
 import dev.tasuki.catalogue.probe.HttpProbe.Input;
 import dev.tasuki.catalogue.probe.HttpProbe.Output;
 import dev.tasuki.outbound.OutboundHttp;
@@ -23,11 +21,6 @@ public record HttpProbeHand(ProbeHosts hosts, ProbeSecrets secrets)
 
   /** Far more than is shown, so that a token which is echoed across the cut is still masked. */
   private static final int READ_BYTES = 128 * 1024;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return HttpProbe.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

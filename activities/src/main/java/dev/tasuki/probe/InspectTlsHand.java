@@ -2,8 +2,6 @@ package dev.tasuki.probe;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.probe.InspectTls;
 import dev.tasuki.catalogue.probe.InspectTls.ChainCertificate;
 import dev.tasuki.catalogue.probe.InspectTls.Input;
 import dev.tasuki.catalogue.probe.InspectTls.Output;
@@ -32,11 +30,6 @@ public record InspectTlsHand(ProbeHosts hosts, InstantSource clock)
 
   /** The tags of RFC 5280 for a DNS name and an IP address. */
   private static final Set<Object> HOST_NAMES = Set.of(2, 7);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return InspectTls.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Stopwatch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.catalogue.probe.SqlProbe.Input;
 import dev.tasuki.catalogue.probe.SqlProbe.Output;
 import dev.tasuki.json.Json;
@@ -39,11 +37,6 @@ public record SqlProbeHand(ProbeHosts hosts, ProbeSecrets secrets)
 
   /** Of all rows together, so that the answer needs no payload store. */
   private static final int MOST_CHARACTERS = 16_000;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return SqlProbe.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -3,8 +3,6 @@ package dev.tasuki.probe;
 import com.google.common.base.Stopwatch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.probe.TcpProbe;
 import dev.tasuki.catalogue.probe.TcpProbe.Input;
 import dev.tasuki.catalogue.probe.TcpProbe.Output;
 import java.io.IOException;
@@ -13,11 +11,6 @@ import java.time.Duration;
 /** Opens a connection and closes it. */
 public record TcpProbeHand(ProbeHosts hosts) implements ReadingHand<Input, Output> {
   private static final Duration WITHIN = Duration.ofSeconds(5);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return TcpProbe.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -7,8 +7,6 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.NotifyPeople;
 import dev.tasuki.catalogue.people.NotifyPeople.Input;
 import dev.tasuki.catalogue.slack.PostMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
@@ -26,11 +24,6 @@ public record NotifyHand(PostMessageHand posting, Addressees people)
     implements PreparingHand<Input, Output> {
   /** More mentions would not fit into one message beside the longest texts. */
   private static final int MOST_PEOPLE = 100;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return NotifyPeople.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

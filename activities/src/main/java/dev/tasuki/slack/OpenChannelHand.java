@@ -5,7 +5,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.slack.OpenChannel;
 import dev.tasuki.catalogue.slack.OpenChannel.Input;
 import dev.tasuki.catalogue.slack.OpenChannel.Output;
@@ -29,11 +28,6 @@ public final class OpenChannelHand implements PreparingHand<Input, Output> {
   public OpenChannelHand(SlackApi slack, Addressees people) {
     this.channels = new SlackChannels(slack);
     this.people = people;
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return OpenChannel.CONTRACT;
   }
 
   @Override

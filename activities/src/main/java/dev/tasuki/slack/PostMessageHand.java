@@ -8,7 +8,6 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.blockkit.SlackMessage;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.json.Json;
@@ -38,11 +37,6 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
   public PostMessageHand(SlackApi slack, String channel) {
     this.slack = slack;
     this.channel = channel;
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return dev.tasuki.catalogue.slack.PostMessage.CONTRACT;
   }
 
   @Override

@@ -4,8 +4,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.CreateTicket;
 import dev.tasuki.catalogue.people.CreateTicket.Input;
 import dev.tasuki.catalogue.people.CreateTicket.Output;
 import dev.tasuki.outbound.OutsideText;
@@ -17,11 +15,6 @@ import java.util.stream.Stream;
 
 /** Opens a ticket, unless one has the label of its key. */
 public record CreateTicketHand(Trackers trackers) implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CreateTicket.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Tracker tracker = trackers.ofProject(input.project(), attempt);

@@ -2,8 +2,6 @@ package dev.tasuki.ticket;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.FindTickets;
 import dev.tasuki.catalogue.people.FindTickets.FoundTicket;
 import dev.tasuki.catalogue.people.FindTickets.Input;
 import dev.tasuki.catalogue.people.FindTickets.Output;
@@ -13,11 +11,6 @@ import java.util.stream.Stream;
 
 /** Finds tickets. By its key, also one that was opened a moment ago. */
 public record FindTicketsHand(Trackers trackers) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return FindTickets.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     Tracker tracker = trackers.ofProject(input.project(), attempt);

@@ -2,18 +2,11 @@ package dev.tasuki.ticket;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.GetTicket;
 import dev.tasuki.catalogue.people.GetTicket.Input;
 import dev.tasuki.catalogue.people.GetTicket.Output;
 
 /** Reads a ticket. */
 public record GetTicketHand(Trackers trackers) implements ReadingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return GetTicket.CONTRACT;
-  }
-
   @Override
   public Output read(Input input, Attempt attempt) {
     Tracker.Ticket ticket = trackers.ofTicket(input.id(), attempt).get(input.id());

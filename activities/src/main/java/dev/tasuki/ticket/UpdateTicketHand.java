@@ -5,8 +5,6 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.people.UpdateTicket;
 import dev.tasuki.catalogue.people.UpdateTicket.Input;
 import dev.tasuki.catalogue.people.UpdateTicket.Output;
 import dev.tasuki.outbound.StepMarks;
@@ -19,11 +17,6 @@ import java.util.List;
 
 /** Comments on a ticket and edits it. Each attempt sends only what is still missing. */
 public record UpdateTicketHand(Trackers trackers) implements PreparingHand<Input, Output> {
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UpdateTicket.CONTRACT;
-  }
-
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Tracker tracker = trackers.ofTicket(input.id(), attempt);

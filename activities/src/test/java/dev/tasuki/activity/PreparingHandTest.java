@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
@@ -30,11 +29,6 @@ final class PreparingHandTest {
     private int number = 1;
     private Optional<Prepared<Output>> instead = Optional.empty();
     private Runnable beforeSending = () -> {};
-
-    @Override
-    public ActionContract<Input, Output> contract() {
-      return CordonNode.CONTRACT;
-    }
 
     @Override
     public Prepared<Output> prepare(Input input, Attempt attempt) {

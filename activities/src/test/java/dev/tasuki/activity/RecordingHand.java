@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
@@ -22,11 +21,6 @@ final class RecordingHand implements PreparingHand<Input, Output> {
   String uid = "u";
   RuntimeException failure = new IllegalStateException("set by the test");
   boolean failing;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CordonNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

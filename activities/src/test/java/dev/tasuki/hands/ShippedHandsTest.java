@@ -110,4 +110,17 @@ class ShippedHandsTest {
           .isSubsetOf(hand.getPackageName(), ShippedHands.class.getPackageName());
     }
   }
+
+  @Test
+  void aHandWhoseTypesNoContractHasIsToldWhereToListIt() {
+    record Unlisted() implements ReadingHand<CordonNode.Input, String> {
+      @Override
+      public String read(CordonNode.Input input, Attempt attempt) {
+        return input.node();
+      }
+    }
+
+    assertThatThrownBy(() -> shipped.with(List.of(new Unlisted())))
+        .hasMessageContainingAll("0 contracts", "Unlisted", "StandardCatalogue");
+  }
 }

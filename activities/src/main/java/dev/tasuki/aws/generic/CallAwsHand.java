@@ -13,7 +13,6 @@ import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.aws.call.AwsError;
 import dev.tasuki.aws.call.JoinedPages;
 import dev.tasuki.aws.call.NoAwsAnswer;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.aws.CallAws.Input;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
@@ -54,11 +53,6 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
     this.aws = aws;
     this.secrets = secrets;
     this.clock = clock;
-  }
-
-  @Override
-  public ActionContract<Input, Object> contract() {
-    return CallAws.CONTRACT;
   }
 
   @Override

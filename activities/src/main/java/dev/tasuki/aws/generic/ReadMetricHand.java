@@ -6,7 +6,6 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.aws.call.JoinedPages;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.ReadMetric;
 import dev.tasuki.catalogue.aws.ReadMetric.Input;
 import dev.tasuki.catalogue.aws.ReadMetric.MetricPoint;
@@ -33,11 +32,6 @@ public final class ReadMetricHand implements ReadingHand<Input, Output> {
   public ReadMetricHand(AwsCalls aws, InstantSource clock) {
     this.aws = aws;
     this.clock = clock;
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReadMetric.CONTRACT;
   }
 
   @Override

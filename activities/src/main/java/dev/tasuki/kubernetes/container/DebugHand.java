@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.container;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DebugPod;
 import dev.tasuki.catalogue.kubernetes.DebugPod.Input;
 import dev.tasuki.catalogue.kubernetes.DebugPod.Output;
@@ -27,11 +26,6 @@ import java.util.Optional;
 /** Puts a container for debugging into a pod that runs. */
 public record DebugHand(KubernetesClients clients, PodWorks works)
     implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DebugPod.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

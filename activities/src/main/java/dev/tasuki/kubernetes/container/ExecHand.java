@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.container;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Exec;
 import dev.tasuki.catalogue.kubernetes.Exec.Input;
 import dev.tasuki.catalogue.kubernetes.Exec.Output;
@@ -33,11 +32,6 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
     implements PreparingHand<Input, Output> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
   private static final int GOING_AWAY = 1001;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Exec.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

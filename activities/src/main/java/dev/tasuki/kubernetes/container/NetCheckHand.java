@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.container;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.NetCheck.Input;
 import dev.tasuki.catalogue.kubernetes.NetCheck.Output;
@@ -27,11 +26,6 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
   private static final int SHOWN_TARGETS = 18;
   private static final long CPU_MILLIS = 10;
   private static final long MEMORY_MIB = 32;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return NetCheck.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

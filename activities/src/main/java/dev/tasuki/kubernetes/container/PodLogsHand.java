@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.container;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.PodLogs;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Input;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Lines;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Output;
@@ -28,11 +26,6 @@ public record PodLogsHand(KubernetesClients clients, PodWorks works)
   private static final int PODS = 500;
   private static final int MOST = 50;
   private static final int ANSWER_BYTES = 48 * 1024;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PodLogs.CONTRACT;
-  }
 
   private record Log(Pod pod, String container) {}
 

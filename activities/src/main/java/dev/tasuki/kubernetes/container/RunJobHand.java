@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.container;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.catalogue.kubernetes.RunJob.Input;
 import dev.tasuki.catalogue.kubernetes.RunJob.Output;
@@ -25,11 +24,6 @@ import java.util.function.Function;
 public record RunJobHand(KubernetesClients clients, PodWorks works, InstantSource clock)
     implements PreparingHand<Input, Output> {
   private static final String MAIN = "main";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RunJob.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

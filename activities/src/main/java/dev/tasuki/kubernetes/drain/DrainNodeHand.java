@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.drain;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Input;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Output;
@@ -23,11 +22,6 @@ import java.util.SortedMap;
 public record DrainNodeHand(KubernetesClients clients, InstantSource clock)
     implements PreparingHand<Input, Output> {
   private static final int SHOWN_COMPLAINTS = 5;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DrainNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

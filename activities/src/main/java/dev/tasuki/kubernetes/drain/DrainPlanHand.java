@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.drain;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainPlan;
 import dev.tasuki.catalogue.kubernetes.DrainPlan.Input;
@@ -24,11 +23,6 @@ import java.util.Optional;
 public record DrainPlanHand(KubernetesClients clients, InstantSource clock)
     implements ReadingHand<Input, Output> {
   private static final int SHOWN = 250;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DrainPlan.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

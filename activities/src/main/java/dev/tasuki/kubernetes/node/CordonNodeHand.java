@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.node;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -15,11 +13,6 @@ import java.util.List;
 
 /** Cordons a node, once, and marks it as this run's. */
 public record CordonNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CordonNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

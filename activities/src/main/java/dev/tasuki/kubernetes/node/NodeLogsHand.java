@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.node;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.NodeLogs;
 import dev.tasuki.catalogue.kubernetes.NodeLogs.Input;
 import dev.tasuki.catalogue.kubernetes.NodeLogs.Output;
@@ -35,11 +34,6 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
   private static final String API = "eks.amazonaws.com/v1alpha1";
   private static final String KIND = "NodeDiagnostic";
   private static final String ON_THE_NODE = "node";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return NodeLogs.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -2,9 +2,7 @@ package dev.tasuki.kubernetes.node;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
-import dev.tasuki.catalogue.kubernetes.TaintNode;
 import dev.tasuki.catalogue.kubernetes.TaintNode.Input;
 import dev.tasuki.catalogue.kubernetes.TaintNode.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -25,11 +23,6 @@ import java.util.Optional;
 public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String KUBERNETES_OWN = "node.kubernetes.io/";
   private static final String OUT_OF_SERVICE = KUBERNETES_OWN + "out-of-service";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return TaintNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

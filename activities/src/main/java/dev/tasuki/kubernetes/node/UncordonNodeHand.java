@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.node;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.UncordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.UncordonNode.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -18,11 +16,6 @@ import java.util.TreeMap;
 
 /** Takes back this run's own cordon. */
 public record UncordonNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UncordonNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -2,9 +2,7 @@ package dev.tasuki.kubernetes.node;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
-import dev.tasuki.catalogue.kubernetes.UntaintNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode.Input;
 import dev.tasuki.catalogue.kubernetes.UntaintNode.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -22,11 +20,6 @@ import java.util.TreeMap;
 
 /** Takes back this run's own taint. */
 public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UntaintNode.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.object;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Input;
@@ -62,11 +61,6 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
     List<String> takenOver() {
       return taken.stream().map(Ownership::taken).toList();
     }
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ApplyObject.CONTRACT;
   }
 
   @Override

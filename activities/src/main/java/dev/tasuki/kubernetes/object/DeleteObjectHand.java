@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.object;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
 import dev.tasuki.catalogue.kubernetes.DeleteObject.Input;
@@ -28,11 +27,6 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
     implements ObjectHand<Input, Output> {
   private static final String ASKED = "askedAt";
   private static final Duration PAUSE = Duration.ofSeconds(1);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DeleteObject.CONTRACT;
-  }
 
   /**
    * How far its deletion has come.

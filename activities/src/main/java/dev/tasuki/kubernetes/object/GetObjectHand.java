@@ -3,8 +3,6 @@ package dev.tasuki.kubernetes.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.GetObject;
 import dev.tasuki.catalogue.kubernetes.GetObject.Input;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
@@ -19,11 +17,6 @@ import java.util.Optional;
 /** Reads one object. */
 public record GetObjectHand(KubernetesClients clients)
     implements ReadingHand<Input, KubernetesObject> {
-
-  @Override
-  public ActionContract<Input, KubernetesObject> contract() {
-    return GetObject.CONTRACT;
-  }
 
   @Override
   public KubernetesObject read(Input input, Attempt attempt) {

@@ -2,9 +2,7 @@ package dev.tasuki.kubernetes.object;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
-import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Input;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Output;
 import dev.tasuki.catalogue.kubernetes.object.CustomObject;
@@ -26,11 +24,6 @@ public record ListObjectsHand(KubernetesClients clients) implements ReadingHand<
   private static final long KEPT_CHARACTERS = 16L * 1024 * 1024;
   private static final Comparator<KubernetesObject> BY_NAME =
       Comparator.comparing(KubernetesObject::namespace).thenComparing(KubernetesObject::name);
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ListObjects.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.object;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
@@ -23,11 +22,6 @@ public record PatchObjectHand(KubernetesClients clients) implements ObjectHand<I
     Map<String, Object> facts() {
       return Map.of(PatchObject.UID, found.getMetadata().getUid(), PatchObject.FIELDS, fields);
     }
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PatchObject.CONTRACT;
   }
 
   @Override

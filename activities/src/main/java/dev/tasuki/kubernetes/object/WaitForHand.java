@@ -3,9 +3,7 @@ package dev.tasuki.kubernetes.object;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.attempt.Look;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
-import dev.tasuki.catalogue.kubernetes.WaitFor;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Input;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -31,11 +29,6 @@ public record WaitForHand(KubernetesClients clients, InstantSource clock)
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
   private static final String BEGAN = "began";
   private static final String GONE = "gone";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return WaitFor.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.pod;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod.Input;
@@ -30,11 +29,6 @@ import java.util.TreeMap;
 public record ForceDeletePodHand(KubernetesClients clients)
     implements PreparingHand<Input, Output> {
   private static final String NODE = "node";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ForceDeletePod.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -3,7 +3,6 @@ package dev.tasuki.kubernetes.pod;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.PrunePods.Input;
@@ -46,11 +45,6 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
   private static final String DELETED = "deleted";
   private static final int READ = 5_000;
   private static final int SHOWN = 15;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return PrunePods.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

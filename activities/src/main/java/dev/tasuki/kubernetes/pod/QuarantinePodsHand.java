@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.pod;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods.Held;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods.Input;
@@ -27,11 +26,6 @@ import java.util.SortedMap;
  * Puts pods into quarantine: the policy first, so that none is without labels and yet connected.
  */
 public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return QuarantinePods.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

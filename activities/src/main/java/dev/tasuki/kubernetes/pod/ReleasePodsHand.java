@@ -2,9 +2,7 @@ package dev.tasuki.kubernetes.pod;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
-import dev.tasuki.catalogue.kubernetes.ReleasePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods.Input;
 import dev.tasuki.catalogue.kubernetes.ReleasePods.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -25,11 +23,6 @@ import java.util.TreeMap;
 public record ReleasePodsHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String RELEASED = "released";
   private static final int MOST = 500;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReleasePods.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Blocking;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Input;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Output;
@@ -32,11 +30,6 @@ import java.util.stream.Stream;
 public record InspectWorkloadHand(KubernetesClients clients) implements ReadingHand<Input, Output> {
   private static final int MOST = 2_000;
   private static final Revision NO_REVISION = new Revision("", Instant.EPOCH, 0, new TreeMap<>());
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return InspectWorkload.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.Rollout;
 import dev.tasuki.catalogue.kubernetes.Rollout.Input;
 import dev.tasuki.catalogue.kubernetes.Rollout.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -15,11 +13,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
 /** Restarts, rolls back, pauses and resumes a workload. */
 public record RolloutHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Rollout.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -2,8 +2,6 @@ package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHand;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.kubernetes.RolloutStatus;
 import dev.tasuki.catalogue.kubernetes.RolloutStatus.Input;
 import dev.tasuki.catalogue.kubernetes.RolloutStatus.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
@@ -24,11 +22,6 @@ import java.util.List;
 public record RolloutStatusHand(KubernetesClients clients, InstantSource clock)
     implements ReadingHand<Input, Output> {
   private static final int PODS = 2_000;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RolloutStatus.CONTRACT;
-  }
 
   @Override
   public Output read(Input input, Attempt attempt) {

@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Scale;
 import dev.tasuki.catalogue.kubernetes.Scale.Input;
 import dev.tasuki.catalogue.kubernetes.Scale.Output;
@@ -24,11 +23,6 @@ import java.util.TreeMap;
 /** Sets the replicas of a workload by its scale. */
 public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
   private static final String PREVIOUS = "previous";
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return Scale.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

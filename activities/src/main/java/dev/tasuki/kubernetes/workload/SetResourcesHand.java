@@ -2,7 +2,6 @@ package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.SetResources;
 import dev.tasuki.catalogue.kubernetes.SetResources.Input;
@@ -32,11 +31,6 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
   private static final String BEFORE = "before";
   private static final int PODS = 500;
   private static final int SHOWN = 15;
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return SetResources.CONTRACT;
-  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -6,7 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.GrowVolume;
 import dev.tasuki.catalogue.aws.procedure.GrowVolume.Input;
 import dev.tasuki.catalogue.aws.procedure.GrowVolume.Output;
@@ -59,11 +58,6 @@ public final class GrowVolumeHand extends AwsHand<Input, Output> {
 
   public GrowVolumeHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return GrowVolume.CONTRACT;
   }
 
   @Override

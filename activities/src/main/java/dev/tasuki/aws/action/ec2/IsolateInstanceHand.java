@@ -8,7 +8,6 @@ import dev.tasuki.aws.action.AwsTags;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.aws.call.AwsError;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Input;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
@@ -28,11 +27,6 @@ public final class IsolateInstanceHand extends AwsHand<Input, Output> {
 
   public IsolateInstanceHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return IsolateInstance.CONTRACT;
   }
 
   @Override

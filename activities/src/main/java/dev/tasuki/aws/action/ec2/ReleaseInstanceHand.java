@@ -5,10 +5,8 @@ import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
-import dev.tasuki.catalogue.aws.procedure.ReleaseInstance;
 import dev.tasuki.catalogue.aws.procedure.ReleaseInstance.Input;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -21,11 +19,6 @@ import java.util.Optional;
 public final class ReleaseInstanceHand extends AwsHand<Input, Output> {
   public ReleaseInstanceHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReleaseInstance.CONTRACT;
   }
 
   @Override

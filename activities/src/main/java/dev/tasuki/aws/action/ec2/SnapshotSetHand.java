@@ -7,7 +7,6 @@ import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.action.AwsTags;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet.Input;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet.Output;
@@ -29,11 +28,6 @@ public final class SnapshotSetHand extends AwsHand<Input, Output> {
 
   public SnapshotSetHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return SnapshotSet.CONTRACT;
   }
 
   @Override

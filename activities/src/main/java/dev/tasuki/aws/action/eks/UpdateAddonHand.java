@@ -6,8 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
 import dev.tasuki.catalogue.aws.procedure.UpdateAddon.Input;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
 import dev.tasuki.problem.RunbookError;
@@ -20,11 +18,6 @@ import java.util.Optional;
 public final class UpdateAddonHand extends AwsHand<Input, Output> {
   public UpdateAddonHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UpdateAddon.CONTRACT;
   }
 
   @Override

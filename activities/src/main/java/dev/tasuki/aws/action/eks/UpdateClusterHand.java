@@ -6,8 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.procedure.UpdateCluster;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Input;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
 import dev.tasuki.problem.RunbookError;
@@ -19,11 +17,6 @@ import java.util.Map;
 public final class UpdateClusterHand extends AwsHand<Input, Output> {
   public UpdateClusterHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UpdateCluster.CONTRACT;
   }
 
   @Override

@@ -6,9 +6,7 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
-import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup;
 import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup.Input;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +16,6 @@ import java.util.TreeMap;
 public final class UpdateNodegroupHand extends AwsHand<Input, Output> {
   public UpdateNodegroupHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return UpdateNodegroup.CONTRACT;
   }
 
   @Override

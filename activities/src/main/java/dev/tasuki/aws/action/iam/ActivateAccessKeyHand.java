@@ -4,8 +4,6 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.ActivateAccessKey;
 import dev.tasuki.catalogue.aws.ActivateAccessKey.Input;
 import dev.tasuki.catalogue.aws.ActivateAccessKey.Output;
 
@@ -13,11 +11,6 @@ import dev.tasuki.catalogue.aws.ActivateAccessKey.Output;
 public final class ActivateAccessKeyHand extends AwsHand<Input, Output> {
   public ActivateAccessKeyHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ActivateAccessKey.CONTRACT;
   }
 
   @Override

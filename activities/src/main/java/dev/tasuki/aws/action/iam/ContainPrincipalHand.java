@@ -6,7 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.ContainPrincipal;
 import dev.tasuki.catalogue.aws.ContainPrincipal.Input;
 import dev.tasuki.catalogue.aws.ContainPrincipal.Output;
@@ -28,11 +27,6 @@ public final class ContainPrincipalHand extends AwsHand<Input, Output> {
 
   public ContainPrincipalHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ContainPrincipal.CONTRACT;
   }
 
   @Override

@@ -4,8 +4,6 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.DeactivateAccessKey;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey.Input;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey.Output;
 
@@ -13,11 +11,6 @@ import dev.tasuki.catalogue.aws.DeactivateAccessKey.Output;
 public final class DeactivateAccessKeyHand extends AwsHand<Input, Output> {
   public DeactivateAccessKeyHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return DeactivateAccessKey.CONTRACT;
   }
 
   @Override

@@ -5,8 +5,6 @@ import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.ReleasePrincipal;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Input;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Output;
 import java.util.List;
@@ -15,11 +13,6 @@ import java.util.List;
 public final class ReleasePrincipalHand extends AwsHand<Input, Output> {
   public ReleasePrincipalHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ReleasePrincipal.CONTRACT;
   }
 
   @Override

@@ -6,8 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.QueryAthena;
 import dev.tasuki.catalogue.aws.QueryAthena.Input;
 import dev.tasuki.catalogue.aws.QueryRows;
 import dev.tasuki.problem.RunbookError;
@@ -34,11 +32,6 @@ public final class QueryAthenaHand implements ReadingHand<Input, QueryRows> {
 
   public QueryAthenaHand(AwsSteps steps) {
     this.steps = steps;
-  }
-
-  @Override
-  public ActionContract<Input, QueryRows> contract() {
-    return QueryAthena.CONTRACT;
   }
 
   @Override

@@ -6,8 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.aws.QueryLogs;
 import dev.tasuki.catalogue.aws.QueryLogs.Input;
 import dev.tasuki.catalogue.aws.QueryRows;
 import java.util.List;
@@ -27,11 +25,6 @@ public final class QueryLogsHand implements ReadingHand<Input, QueryRows> {
 
   public QueryLogsHand(AwsSteps steps) {
     this.steps = steps;
-  }
-
-  @Override
-  public ActionContract<Input, QueryRows> contract() {
-    return QueryLogs.CONTRACT;
   }
 
   @Override

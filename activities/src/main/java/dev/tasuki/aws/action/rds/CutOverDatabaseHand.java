@@ -5,7 +5,6 @@ import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase.Input;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase.Output;
@@ -23,11 +22,6 @@ import java.util.stream.Stream;
 public final class CutOverDatabaseHand extends AwsHand<Input, Output> {
   public CutOverDatabaseHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return CutOverDatabase.CONTRACT;
   }
 
   @Override

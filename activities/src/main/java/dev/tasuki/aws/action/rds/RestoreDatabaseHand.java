@@ -7,7 +7,6 @@ import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.action.AwsTags;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Output;
@@ -29,11 +28,6 @@ import java.util.SortedMap;
 public final class RestoreDatabaseHand extends AwsHand<Input, Output> {
   public RestoreDatabaseHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RestoreDatabase.CONTRACT;
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Input;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Output;
@@ -35,11 +34,6 @@ public final class ShiftTrafficHand extends AwsHand<Input, Output> {
 
   public ShiftTrafficHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return ShiftTraffic.CONTRACT;
   }
 
   @Override

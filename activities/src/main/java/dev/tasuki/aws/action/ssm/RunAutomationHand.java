@@ -8,7 +8,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.catalogue.aws.RunAutomation.Input;
 import dev.tasuki.catalogue.aws.RunAutomation.Output;
@@ -41,11 +40,6 @@ public final class RunAutomationHand extends AwsHand<Input, Output> {
 
   public RunAutomationHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RunAutomation.CONTRACT;
   }
 
   @Override

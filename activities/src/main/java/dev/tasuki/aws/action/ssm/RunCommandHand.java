@@ -8,7 +8,6 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.RunCommand;
 import dev.tasuki.catalogue.aws.RunCommand.Input;
 import dev.tasuki.catalogue.aws.RunCommand.Output;
@@ -32,11 +31,6 @@ public final class RunCommandHand extends AwsHand<Input, Output> {
 
   public RunCommandHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return RunCommand.CONTRACT;
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.tasuki.aws.action.AwsHand;
 import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.SupportCase;
 import dev.tasuki.catalogue.aws.SupportCase.Input;
 import dev.tasuki.catalogue.aws.SupportCase.Output;
@@ -26,11 +25,6 @@ public final class SupportCaseHand extends AwsHand<Input, Output> {
 
   public SupportCaseHand(AwsSteps steps) {
     super(steps);
-  }
-
-  @Override
-  public ActionContract<Input, Output> contract() {
-    return SupportCase.CONTRACT;
   }
 
   @Override
