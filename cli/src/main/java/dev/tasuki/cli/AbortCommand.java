@@ -8,7 +8,6 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki abort}. */
 @Command(name = "abort", description = "Ends a run, whether it is held or not.")
 final class AbortCommand extends HeldStepCommand {
   @Option(names = "--undo", description = "Takes back first what can be taken back.")
@@ -25,16 +24,15 @@ final class AbortCommand extends HeldStepCommand {
   @Override
   ExitCode execute() {
     if (reason.isBlank()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("reason.missing", "abort"));
+      throw wrongUsage("reason.missing", "abort");
     }
     if (undo && leave) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("abort.both"));
+      throw wrongUsage("abort.both");
     }
     Api api = api();
-    RunPage page = api.get("runs/" + Api.encoded(run), RunPage.class).value();
+    RunPage page = page(api);
     if (!page.view().changes().isEmpty() && !undo && !leave) {
-      throw new CliException(
-          ExitCode.WRONG_USAGE, text("abort.which", page.view().changes().size()));
+      throw wrongUsage("abort.which", page.view().changes().size());
     }
     String path = "";
     int revision = 0;

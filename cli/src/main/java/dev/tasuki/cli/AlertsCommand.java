@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki alerts}. */
 @Command(
     name = "alerts",
     description = "Which alerts came, and what became of them.",
@@ -61,37 +60,31 @@ final class AlertsCommand extends ServerCommand {
                     + query("outcome", outcome)
                     + query("name", name),
                 AlertEntry.class);
-    if (output == Output.json || reply.value().isEmpty()) {
-      terminal().print((output == Output.json ? reply.json() : text("alerts.none")) + "\n");
-      return ExitCode.DONE;
-    }
-    TextTable listing = new TextTable(text("alerts.head").split("\\|", -1), terminal().color());
-    for (AlertEntry entry : reply.value()) {
-      AlertEntry.Case what = entry.what();
-      String why =
-          (what.runbook().isEmpty() ? "" : what.runbook() + ": ")
-              + Sentences.in(entry.message(), terminal().language());
-      listing.row(
-          Stream.of(
-                  time(entry.last()),
-                  what.integration(),
-                  what.alert(),
-                  what.severity(),
-                  Long.toString(entry.count()),
-                  what.outcome(),
-                  what.run().isEmpty() ? why : what.run())
-              .map(TerminalText::line)
-              .toArray(String[]::new));
-    }
-    terminal().print(listing.text());
-    return ExitCode.DONE;
+    return printList("alerts", reply, this::rows);
+  }
+
+  private void rows(TextTable listing, AlertEntry entry) {
+    AlertEntry.Case what = entry.what();
+    String why =
+        (what.runbook().isEmpty() ? "" : what.runbook() + ": ")
+            + Sentences.in(entry.message(), terminal().language());
+    listing.row(
+        Stream.of(
+                time(entry.last()),
+                what.integration(),
+                what.alert(),
+                what.severity(),
+                Long.toString(entry.count()),
+                what.outcome(),
+                what.run().isEmpty() ? why : what.run())
+            .map(TerminalText::line)
+            .toArray(String[]::new));
   }
 
   private static String query(String key, Optional<String> value) {
     return value.map(text -> "&" + key + "=" + URLEncoder.encode(text, UTF_8)).orElse("");
   }
 
-  /** {@code tasuki alerts test}. */
   @Command(
       name = "test",
       description =
@@ -115,7 +108,7 @@ final class AlertsCommand extends ServerCommand {
     @Override
     ExitCode execute() throws IOException {
       if (!Files.isRegularFile(post) || !Files.isReadable(post) || Files.size(post) > MOST_BYTES) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("alerts.file", post));
+        throw wrongUsage("alerts.file", post);
       }
       if (found().isPresent()) {
         return run(file());
@@ -129,7 +122,7 @@ final class AlertsCommand extends ServerCommand {
     }
 
     private ExitCode run(Path file) {
-      SortedMap<String, Integration> all = configuration(file).alerts();
+      SortedMap<String, Integration> all = terminal().configuration(file).alerts();
       List<String> meant =
           all.containsKey(source)
               ? List.of(source)
@@ -138,25 +131,20 @@ final class AlertsCommand extends ServerCommand {
                   .map(Integration::name)
                   .toList();
       if (meant.size() > 1) {
-        throw new CliException(
-            ExitCode.WRONG_USAGE, text("alerts.several", source, String.join(", ", meant)));
+        throw wrongUsage("alerts.several", source, String.join(", ", meant));
       }
       if (meant.isEmpty() && !AlertSettings.SOURCES.contains(source)) {
-        throw new CliException(
-            ExitCode.WRONG_USAGE,
-            text("alerts.source", source, String.join(", ", AlertSettings.SOURCES)));
+        throw wrongUsage("alerts.source", source, String.join(", ", AlertSettings.SOURCES));
       }
-      JavaRoom room = new JavaRoom(terminal(), messages());
-      return room.await(
-                  room.work(
-                      Program.ALERT_TRIAL,
-                      "256m",
-                      List.of(
-                          post.toString(),
-                          file.toString(),
-                          source,
-                          String.join("", meant),
-                          json ? "json" : "text")))
+      return work(
+                  Program.ALERT_TRIAL,
+                  "256m",
+                  List.of(
+                      post.toString(),
+                      file.toString(),
+                      source,
+                      String.join("", meant),
+                      json ? "json" : "text"))
               == 0
           ? ExitCode.DONE
           : ExitCode.NO;

@@ -11,11 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki answer}. */
 @Command(name = "answer", description = "Answers a form that a run asks.")
-final class AnswerCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
-  String run = "";
+final class AnswerCommand extends OneRunCommand {
 
   @Parameters(index = "1", paramLabel = "STEP", description = "Path of the step that asks.")
   String step = "";
@@ -36,7 +33,7 @@ final class AnswerCommand extends ServerCommand {
   ExitCode execute() {
     SortedMap<String, Object> values = values(fields);
     Api api = api();
-    RunPage page = api.get("runs/" + Api.encoded(run), RunPage.class).value();
+    RunPage page = page(api);
     Form form = form(page);
     List<Integer> ticked =
         checked ? IntStream.rangeClosed(1, form.checklist().size()).boxed().toList() : List.of();

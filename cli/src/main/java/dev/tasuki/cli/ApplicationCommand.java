@@ -24,10 +24,7 @@ abstract class ApplicationCommand extends TerminalCommand {
             ? config.toString()
             : terminal()
                 .variable("TASUKI_CONFIG")
-                .orElseThrow(
-                    () ->
-                        new CliException(
-                            ExitCode.WRONG_USAGE, text("config.missing", program().module())));
+                .orElseThrow(() -> wrongUsage("config.missing", program().module()));
     JavaRoom room = new JavaRoom(terminal(), messages());
     return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
   }

@@ -4,7 +4,6 @@ import dev.tasuki.record.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki approve}. */
 @Command(
     name = "approve",
     description = "Answers an open question with yes: shows it, asks, and sends what was shown.")

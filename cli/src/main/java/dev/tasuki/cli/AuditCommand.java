@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki audit}. */
 @Command(
     name = "audit",
     description = "Lists from the journal who started, approved and ordered what.",
@@ -134,7 +133,6 @@ final class AuditCommand extends JournalCommand {
     }
   }
 
-  /** {@code tasuki audit head}. */
   @Command(
       name = "head",
       description = "Prints the journal's head, to be kept elsewhere for audit verify --pin.")

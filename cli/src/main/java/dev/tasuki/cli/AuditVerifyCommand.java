@@ -17,7 +17,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki audit verify}. */
 @Command(
     name = "verify",
     description =
@@ -53,7 +52,7 @@ final class AuditVerifyCommand extends JournalCommand {
       throws IOException {
     for (String pin : pins) {
       if (!pin.matches("[0-9]+:sha256:[0-9a-f]{64}")) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("audit.pin", pin));
+        throw wrongUsage("audit.pin", pin);
       }
     }
     List<String> trusted = keys.isEmpty() ? keysOf(configuration) : keys;

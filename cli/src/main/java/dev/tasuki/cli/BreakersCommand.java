@@ -3,13 +3,11 @@ package dev.tasuki.cli;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.storm.Breaker;
-import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki breakers}. */
 @Command(
     name = "breakers",
     description = "What alerts may not start but only propose, where, why and until when.",
@@ -17,31 +15,20 @@ import picocli.CommandLine.Parameters;
 final class BreakersCommand extends ServerCommand {
   @Override
   ExitCode execute() {
-    Api.Reply<List<Breaker>> reply = api().list("breakers", Breaker.class);
-    if (output == Output.json) {
-      terminal().print(reply.json() + "\n");
-      return ExitCode.DONE;
-    }
-    if (reply.value().isEmpty()) {
-      terminal().print(text("breakers.none") + "\n");
-      return ExitCode.DONE;
-    }
-    TextTable listing = new TextTable(text("breakers.head").split("\\|", -1), terminal().color());
-    for (Breaker breaker : reply.value()) {
-      listing.row(
-          TerminalText.line(breaker.runbook()),
-          TerminalText.line(breaker.target()),
-          text("breakers." + breaker.kind().word(), breaker.count()),
-          time(breaker.opened()),
-          breaker.until().map(this::time).orElseGet(() -> text("breakers.person")),
-          Integer.toString(breaker.heldBack()),
-          "./" + TerminalText.line(breaker.close()));
-    }
-    terminal().print(listing.text());
-    return ExitCode.DONE;
+    return printList("breakers", api().list("breakers", Breaker.class), this::rows);
   }
 
-  /** {@code tasuki breakers close}. */
+  private void rows(TextTable listing, Breaker breaker) {
+    listing.row(
+        TerminalText.line(breaker.runbook()),
+        TerminalText.line(breaker.target()),
+        text("breakers." + breaker.kind().word(), breaker.count()),
+        time(breaker.opened()),
+        breaker.until().map(this::time).orElseGet(() -> text("breakers.person")),
+        Integer.toString(breaker.heldBack()),
+        "./" + TerminalText.line(breaker.close()));
+  }
+
   @Command(name = "close", description = "Lets alerts start a runbook again, counted anew.")
   static final class Close extends ServerCommand {
     @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")

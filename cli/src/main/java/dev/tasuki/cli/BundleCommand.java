@@ -37,7 +37,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki bundle}. */
 @Command(
     name = "bundle",
     description =
@@ -83,12 +82,12 @@ final class BundleCommand extends LibraryCommand {
   ExitCode execute() throws IOException {
     if (verify != null) {
       if (!folders.isEmpty() || key != null || out != null) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("bundle.both"));
+        throw wrongUsage("bundle.both");
       }
       return verify(verify);
     }
     if (folders.isEmpty() || key == null || keyId.isEmpty() || out == null) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("bundle.usage"));
+      throw wrongUsage("bundle.usage");
     }
     return pack(key, keyId.get(), out);
   }

@@ -25,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki check}. */
 @Command(
     name = "check",
     description = "All that is wrong with runbooks, or with tasuki.yml, at once.")
@@ -121,10 +120,7 @@ final class CheckCommand extends TerminalCommand {
    * under whose policy people must be able to pass the gates; empty if there is none.
    */
   private Optional<TasukiConfiguration> around() {
-    Optional<Path> file =
-        Optional.ofNullable(config)
-            .or(() -> terminal().variable("TASUKI_CONFIG").map(Path::of))
-            .or(() -> Optional.of(Path.of(CONFIGURATION)).filter(Files::exists));
+    Optional<Path> file = terminal().configurationFile(Optional.ofNullable(config));
     if (file.isEmpty()) {
       return Optional.empty();
     }

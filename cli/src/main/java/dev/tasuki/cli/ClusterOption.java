@@ -18,8 +18,7 @@ final class ClusterOption {
     return switch (kubernetes) {
       case "stand-in" -> List.of();
       case "real" -> List.of("--real");
-      default ->
-          throw new CliException(ExitCode.WRONG_USAGE, command.text("cluster.unknown", kubernetes));
+      default -> throw command.wrongUsage("cluster.unknown", kubernetes);
     };
   }
 }

@@ -15,12 +15,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** An answer to a gate, bound to the question as it was shown. */
-abstract class DecisionCommand extends ServerCommand {
+abstract class DecisionCommand extends OneRunCommand {
   private static final Pattern PREFIX = Pattern.compile("(?:sha256:)?([0-9a-f]{8,64})");
   private static final int SHOWN_DIGITS = 12;
-
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
-  String run = "";
 
   @Parameters(
       index = "1",
@@ -53,7 +50,7 @@ abstract class DecisionCommand extends ServerCommand {
   ExitCode execute() {
     String digits = digits();
     Api api = api();
-    RunPage page = api.get("runs/" + Api.encoded(run), RunPage.class).value();
+    RunPage page = page(api);
     Question question = question(page);
     if (output == Output.text) {
       RunText text =
@@ -89,7 +86,7 @@ abstract class DecisionCommand extends ServerCommand {
     }
     var matcher = PREFIX.matcher(digest.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("digest.invalid", digest));
+      throw wrongUsage("digest.invalid", digest);
     }
     return matcher.group(1);
   }
@@ -115,14 +112,12 @@ abstract class DecisionCommand extends ServerCommand {
 
   private CliException unreadable(RunPage page, Question question) {
     String all = question.digest().substring(question.digest().indexOf(':') + 1);
-    return new CliException(
-        ExitCode.WRONG_USAGE,
-        text(
-            "digest.missing",
-            verdict() == Verdict.APPROVE ? "approve" : "deny",
-            page.view().id(),
-            question.gate(),
-            all.substring(0, Math.min(SHOWN_DIGITS, all.length()))));
+    return wrongUsage(
+        "digest.missing",
+        verdict() == Verdict.APPROVE ? "approve" : "deny",
+        page.view().id(),
+        question.gate(),
+        all.substring(0, Math.min(SHOWN_DIGITS, all.length())));
   }
 
   private Question question(RunPage page) {
@@ -143,7 +138,7 @@ abstract class DecisionCommand extends ServerCommand {
         open.stream().filter(question -> page.yours().contains(question.gate())).toList();
     List<Question> candidates = yours.isEmpty() ? open : yours;
     if (candidates.size() > 1) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("question.many", names(candidates)));
+      throw wrongUsage("question.many", names(candidates));
     }
     return candidates.getFirst();
   }

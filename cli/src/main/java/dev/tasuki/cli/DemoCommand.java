@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki demo}. */
 @Command(
     name = "demo",
     description = "The whole system on this machine: one recovery, from the alert to the evidence.")

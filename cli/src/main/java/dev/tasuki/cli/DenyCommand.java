@@ -4,7 +4,6 @@ import dev.tasuki.record.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki deny}. */
 @Command(
     name = "deny",
     description = "Answers an open question with no: shows it, asks, and sends what was shown.")

@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki describe}. */
 @Command(
     name = "describe",
     description = "One runbook: what it does, asks, changes and needs, and how it is undone.")

@@ -15,7 +15,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki diff}. */
 @Command(
     name = "diff",
     description = "What differs in meaning between two runbooks, by path; 1 if something does.")

@@ -17,7 +17,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki doctor}. */
 @Command(
     name = "doctor",
     description =
@@ -55,7 +54,7 @@ final class DoctorCommand extends ConfiguredCommand {
   @Override
   ExitCode execute() throws IOException {
     Path file = file();
-    TasukiConfiguration _ = configuration(file);
+    TasukiConfiguration _ = terminal().configuration(file);
     List<Diagnosis> found = new ArrayList<>();
     for (List<Diagnosis> ofOne : look(file).values()) {
       // Both look at some parts, with the same words.

@@ -40,12 +40,12 @@ final class DoctorText {
   }
 
   private static void append(StringBuilder text, Diagnosis one) {
-    text.append("  ").append(one.part()).append(": ").append(line(one.text())).append('\n');
-    one.mend().ifPresent(mend -> text.append("    -> ").append(line(mend)).append('\n'));
-  }
-
-  /** Servers answer what they like. */
-  private static String line(String text) {
-    return TerminalText.line(text);
+    text.append("  ")
+        .append(one.part())
+        .append(": ")
+        .append(TerminalText.line(one.text()))
+        .append('\n');
+    one.mend()
+        .ifPresent(mend -> text.append("    -> ").append(TerminalText.line(mend)).append('\n'));
   }
 }

@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki done}. */
 @Command(
     name = "done",
     description =
@@ -55,7 +54,7 @@ final class DoneCommand extends HeldStepCommand {
   @Override
   String proof(Held held) {
     if (held.proof() && proof.isBlank()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("proof.missing", held.path()));
+      throw wrongUsage("proof.missing", held.path());
     }
     return proof;
   }

@@ -14,14 +14,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki evidence}. */
 @Command(
     name = "evidence",
     description = "Makes and checks the evidence of a run: one file that stands alone.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {EvidenceCommand.Export.class, EvidenceCommand.Verify.class})
 final class EvidenceCommand extends CommandGroup {
-  /** {@code tasuki evidence export}. */
   @Command(
       name = "export",
       description =
@@ -67,7 +65,6 @@ final class EvidenceCommand extends CommandGroup {
     }
   }
 
-  /** {@code tasuki evidence verify}. */
   @Command(
       name = "verify",
       description = "Checks every part of an evidence bundle. Needs nothing but the file.")

@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki fmt}. */
 @Command(
     name = "fmt",
     description = "Lays runbooks out evenly; comments stay, and nothing changes its meaning.")

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki freezes declare}. */
 @Command(name = "declare", description = "Forbids changes in some places until a time.")
 final class FreezeDeclareCommand extends FreezeOrder {
   @Option(
@@ -41,7 +40,7 @@ final class FreezeDeclareCommand extends FreezeOrder {
   @Override
   FreezeRequest order() {
     if (reason.isBlank()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("reason.missing", "declare"));
+      throw wrongUsage("reason.missing", "declare");
     }
     return new FreezeRequest(
         "declare",
@@ -55,7 +54,6 @@ final class FreezeDeclareCommand extends FreezeOrder {
   }
 
   private Instant moment(String written) {
-    return MomentText.parse(written)
-        .orElseThrow(() -> new CliException(ExitCode.WRONG_USAGE, text("freezes.until", written)));
+    return MomentText.parse(written).orElseThrow(() -> wrongUsage("freezes.until", written));
   }
 }

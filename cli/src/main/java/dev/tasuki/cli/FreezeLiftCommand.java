@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 
-/** {@code tasuki freezes lift}. */
 @Command(name = "lift", description = "Ends a freeze that was declared.")
 final class FreezeLiftCommand extends FreezeOrder {
   @Override

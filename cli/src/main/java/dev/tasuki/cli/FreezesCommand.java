@@ -7,7 +7,6 @@ import dev.tasuki.run.TerminalText;
 import dev.tasuki.switchboard.Pause;
 import picocli.CommandLine.Command;
 
-/** {@code tasuki freezes}. */
 @Command(
     name = "freezes",
     description = "What is paused or frozen, by whom, why and until when.",
@@ -34,7 +33,7 @@ final class FreezesCommand extends ServerCommand {
   }
 
   private String paused(SwitchesAnswer answer) {
-    TextTable listing = new TextTable(text("freezes.head").split("\\|", -1), terminal().color());
+    TextTable listing = table("freezes.head");
     for (Pause pause : answer.paused()) {
       listing.row(
           what(pause),
@@ -47,8 +46,7 @@ final class FreezesCommand extends ServerCommand {
   }
 
   private String frozen(SwitchesAnswer answer) {
-    TextTable listing =
-        new TextTable(text("freezes.calendar").split("\\|", -1), terminal().color());
+    TextTable listing = table("freezes.calendar");
     for (FreezeView freeze : answer.freezes()) {
       listing.row(
           freeze.name(),

@@ -13,9 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A way on for a held step. */
-abstract class HeldStepCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
-  String run = "";
+abstract class HeldStepCommand extends OneRunCommand {
 
   @Parameters(
       index = "1",
@@ -32,10 +30,10 @@ abstract class HeldStepCommand extends ServerCommand {
   @Override
   ExitCode execute() {
     if (wayOn() != WayOn.RETRY && reason.isBlank()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("reason.missing", wayOn().word()));
+      throw wrongUsage("reason.missing", wayOn().word());
     }
     Api api = api();
-    RunPage page = api.get("runs/" + Api.encoded(run), RunPage.class).value();
+    RunPage page = page(api);
     Held held = held(page);
     return send(
         api,
@@ -75,7 +73,7 @@ abstract class HeldStepCommand extends ServerCommand {
     }
     throw all.isEmpty()
         ? new CliException(ExitCode.NO, text("held.none", page.view().state().word()))
-        : new CliException(ExitCode.WRONG_USAGE, text("held.many", names(all)));
+        : wrongUsage("held.many", names(all));
   }
 
   private static String names(List<Held> all) {

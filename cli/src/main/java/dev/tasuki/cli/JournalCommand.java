@@ -39,13 +39,13 @@ abstract class JournalCommand extends ConfiguredCommand {
     // The clients of the stores would complain that the command line keeps no log.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     Optional<TasukiConfiguration> configuration =
-        journal.isPresent() ? Optional.empty() : found().map(this::configuration);
+        journal.isPresent() ? Optional.empty() : found().map(terminal()::configuration);
     JournalSettings.Location location =
         configuration
             .flatMap(TasukiConfiguration::journal)
             .map(JournalSettings::location)
             .or(() -> journal.map(JournalSettings.InFolder::new))
-            .orElseThrow(() -> new CliException(ExitCode.WRONG_USAGE, text("audit.nowhere")));
+            .orElseThrow(() -> wrongUsage("audit.nowhere"));
     try (JournalStore store = Journals.store(location, Secrets.of(terminal().environment()))) {
       return read(store, configuration);
     } catch (IOException | UncheckedIOException e) {

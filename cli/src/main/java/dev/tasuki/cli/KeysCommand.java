@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki keys}. */
 @Command(
     name = "keys",
     description = "Makes the keys that starters and reviewers sign with and others check by.",
@@ -20,7 +19,6 @@ import picocli.CommandLine.Option;
     subcommands = KeysCommand.New.class)
 final class KeysCommand extends CommandGroup {
 
-  /** {@code tasuki keys new}. */
   @Command(
       name = "new",
       description =
@@ -57,14 +55,14 @@ final class KeysCommand extends CommandGroup {
     @Override
     ExitCode execute() throws IOException {
       if (Stream.of(history, reviewing, journal).filter(given -> given).count() > 1) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("keys.one-kind"));
+        throw wrongUsage("keys.one-kind");
       }
       String name =
           id.orElseGet(
               () ->
                   kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
       if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("keys.id", name));
+        throw wrongUsage("keys.id", name);
       }
       Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
       if (Files.exists(target)) {

@@ -3,13 +3,10 @@ package dev.tasuki.cli;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.checkup.RunbooksCheckup;
-import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.library.Library;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.run.TerminalText;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +15,6 @@ import picocli.CommandLine.Option;
 
 /** A command about runbooks as they stand in files here; needs neither starter nor Temporal. */
 abstract class LibraryCommand extends TerminalCommand {
-  private static final Path HERE = Path.of("tasuki.yml");
 
   @Option(
       names = "--config",
@@ -66,22 +62,6 @@ abstract class LibraryCommand extends TerminalCommand {
 
   /** The tasuki.yml that is meant; empty where there is none. */
   final Optional<TasukiConfiguration> configuration() {
-    return configuration(Optional.ofNullable(config), terminal());
-  }
-
-  /** The file that is named, else that of the environment, else the one here. */
-  static Optional<TasukiConfiguration> configuration(Optional<Path> named, Terminal terminal) {
-    Optional<Path> file =
-        named
-            .or(() -> terminal.variable("TASUKI_CONFIG").map(Path::of))
-            .or(() -> Optional.of(HERE).filter(Files::exists));
-    if (file.isEmpty()) {
-      return Optional.empty();
-    }
-    Loaded loaded = ConfigurationReader.read(file.get(), terminal.environment());
-    if (loaded.configuration().isEmpty()) {
-      throw new CliException(ExitCode.NO, "\n" + loaded.text(terminal.language()).stripTrailing());
-    }
-    return loaded.configuration();
+    return terminal().configurationFile(Optional.ofNullable(config)).map(terminal()::configuration);
   }
 }

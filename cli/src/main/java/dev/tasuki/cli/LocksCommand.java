@@ -4,13 +4,11 @@ import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.TakeRequest;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.TerminalText;
-import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki locks}. */
 @Command(
     name = "locks",
     description = "Who has which lock, what that run waits for, and who waits for the lock.",
@@ -18,30 +16,19 @@ import picocli.CommandLine.Parameters;
 final class LocksCommand extends ServerCommand {
   @Override
   ExitCode execute() {
-    Api.Reply<List<LockSummary>> reply = api().list("locks", LockSummary.class);
-    if (output == Output.json) {
-      terminal().print(reply.json() + "\n");
-      return ExitCode.DONE;
+    return printList("locks", api().list("locks", LockSummary.class), this::rows);
+  }
+
+  private void rows(TextTable listing, LockSummary lock) {
+    String key = TerminalText.line(lock.key());
+    lock.holder().ifPresent(run -> listing.row(row(key, text("locks.has"), run)));
+    lock.settled().ifPresent(until -> listing.row(key, text("locks.settles"), "", time(until), ""));
+    lock.with().forEach(run -> listing.row(row("", text("locks.with"), run)));
+    int place = 0;
+    for (LockSummary.Standing run : lock.queue()) {
+      place++;
+      listing.row(row("", text("locks.waits", place), run));
     }
-    if (reply.value().isEmpty()) {
-      terminal().print(text("locks.none") + "\n");
-      return ExitCode.DONE;
-    }
-    TextTable listing = new TextTable(text("locks.head").split("\\|", -1), terminal().color());
-    for (LockSummary lock : reply.value()) {
-      String key = TerminalText.line(lock.key());
-      lock.holder().ifPresent(run -> listing.row(row(key, text("locks.has"), run)));
-      lock.settled()
-          .ifPresent(until -> listing.row(key, text("locks.settles"), "", time(until), ""));
-      lock.with().forEach(run -> listing.row(row("", text("locks.with"), run)));
-      int place = 0;
-      for (LockSummary.Standing run : lock.queue()) {
-        place++;
-        listing.row(row("", text("locks.waits", place), run));
-      }
-    }
-    terminal().print(listing.text());
-    return ExitCode.DONE;
   }
 
   private String[] row(String key, String how, LockSummary.Standing run) {
@@ -54,7 +41,6 @@ final class LocksCommand extends ServerCommand {
     };
   }
 
-  /** {@code tasuki locks take}. */
   @Command(
       name = "take",
       description =

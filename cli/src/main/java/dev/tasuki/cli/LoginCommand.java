@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki login}. */
 @Command(
     name = "login",
     description = "Logs in at your OpenID provider, and keeps a session that expires.")
@@ -39,12 +38,9 @@ final class LoginCommand extends ServerCommand {
     List<LoginIssuer> meant =
         all.stream().filter(one -> issuer.map(one.name()::equals).orElse(true)).toList();
     if (meant.size() != 1) {
-      throw new CliException(
-          ExitCode.WRONG_USAGE,
-          text(
-              all.isEmpty() ? "login.none" : "login.which",
-              TerminalText.line(
-                  all.stream().map(LoginIssuer::name).collect(Collectors.joining(", ")))));
+      throw wrongUsage(
+          all.isEmpty() ? "login.none" : "login.which",
+          TerminalText.line(all.stream().map(LoginIssuer::name).collect(Collectors.joining(", "))));
     }
     SessionAnswer session =
         api(starter, login.idToken(meant.getFirst()))

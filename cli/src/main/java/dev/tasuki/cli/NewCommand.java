@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki new}. */
 @Command(name = "new", description = "Begins a runbook: writes ID.yaml, which checks already.")
 final class NewCommand extends TerminalCommand {
   @Parameters(
@@ -39,7 +38,7 @@ final class NewCommand extends TerminalCommand {
   ExitCode execute() throws IOException {
     String id = named.or(() -> from).orElse("");
     if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("new.id", id));
+      throw wrongUsage("new.id", id);
     }
     Map<String, String> files =
         from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", Starter.runbook(id));

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki operations}. */
 @Command(
     name = "operations",
     description =
@@ -160,9 +159,5 @@ final class OperationsCommand extends TerminalCommand {
 
   private static String repeat(ReviewedRow row) {
     return row.repeat().name().toLowerCase(Locale.ROOT);
-  }
-
-  private TextTable table(String heading) {
-    return new TextTable(text(heading).split("\\|", -1), terminal().color());
   }
 }

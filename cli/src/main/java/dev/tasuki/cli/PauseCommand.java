@@ -2,7 +2,6 @@ package dev.tasuki.cli;
 
 import picocli.CommandLine.Command;
 
-/** {@code tasuki pause}. */
 @Command(
     name = "pause",
     description = "Stops a run, all changes on a target, or all changes, until it is resumed.")

@@ -25,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki permissions}. */
 @Command(
     name = "permissions",
     description = "The least that Tasuki has to be allowed for these runbooks; all without names.")
@@ -92,16 +91,13 @@ final class PermissionsCommand extends LibraryCommand {
     TasukiConfiguration configured =
         configuration()
             .filter(file -> !file.accounts().isEmpty())
-            .orElseThrow(
-                () -> new CliException(ExitCode.WRONG_USAGE, text("permissions.accounts")));
+            .orElseThrow(() -> wrongUsage("permissions.accounts"));
     List<Account> meant =
         configured.accounts().values().stream()
             .filter(one -> account.map(one.name()::equals).orElse(true))
             .toList();
     if (meant.isEmpty() || (onlyOne && meant.size() > 1)) {
-      throw new CliException(
-          ExitCode.WRONG_USAGE,
-          text("permissions.account", String.join(", ", configured.accounts().keySet())));
+      throw wrongUsage("permissions.account", String.join(", ", configured.accounts().keySet()));
     }
     List<PinnedRunbook> pinned = wanted().stream().map(CheckedRunbook::pin).toList();
     return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
@@ -126,8 +122,7 @@ final class PermissionsCommand extends LibraryCommand {
   private RoleTemplates roles() {
     LeastRights rights = rights(true).getFirst();
     if (rights.account().read().isEmpty() && rights.account().change().isEmpty()) {
-      throw new CliException(
-          ExitCode.WRONG_USAGE, text("permissions.roles", rights.account().name()));
+      throw wrongUsage("permissions.roles", rights.account().name());
     }
     return new RoleTemplates(rights);
   }

@@ -15,18 +15,17 @@ import java.util.stream.Collectors;
  */
 final class PlanText {
   private final Messages texts;
-  private final boolean color;
-  private final StringBuilder text = new StringBuilder();
+  private final IndentedText text;
 
   PlanText(Messages texts, boolean color) {
     this.texts = texts;
-    this.color = color;
+    this.text = new IndentedText(color);
   }
 
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
     where(plan);
-    head(texts.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
+    text.head(texts.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
     plan.changes().forEach(this::change);
     gates(plan);
     open(plan);
@@ -36,10 +35,10 @@ final class PlanText {
   /** All that is known. */
   String whole(PlanAnswer plan) {
     where(plan);
-    head(texts.text("describe.steps"));
+    text.head(texts.text("describe.steps"));
     new StepText(texts, text).write(plan.steps(), 1);
     if (plan.changes().isEmpty()) {
-      head(texts.text("plan.nothing"));
+      text.head(texts.text("plan.nothing"));
     }
     gates(plan);
     open(plan);
@@ -48,7 +47,7 @@ final class PlanText {
 
   private void where(PlanAnswer plan) {
     Target target = plan.target();
-    head(
+    text.head(
         target.isPlace()
             ? texts.text(
                 "plan.where",
@@ -56,27 +55,27 @@ final class PlanText {
                 clean(target.kind()),
                 clean(target.name()))
             : texts.text("plan.nowhere"));
-    line(1, texts.text("plan.what", clean(plan.runbook()), clean(plan.title())));
+    text.line(1, texts.text("plan.what", clean(plan.runbook()), clean(plan.title())));
     plan.parameters()
-        .forEach((name, value) -> line(1, clean(name) + " = " + clean(String.valueOf(value))));
+        .forEach((name, value) -> text.line(1, clean(name) + " = " + clean(String.valueOf(value))));
   }
 
   private void open(PlanAnswer plan) {
     if (!plan.open().isEmpty()) {
-      head(texts.text("start.open"));
-      plan.open().forEach(open -> line(1, clean(open)));
+      text.head(texts.text("start.open"));
+      plan.open().forEach(open -> text.line(1, clean(open)));
     }
   }
 
   private void gates(PlanAnswer plan) {
     if (!plan.gates().isEmpty()) {
-      head(texts.text("plan.gates"));
+      text.head(texts.text("plan.gates"));
       plan.gates().forEach(this::gate);
     }
   }
 
   private void gate(PlanAnswer.Question gate) {
-    line(
+    text.line(
         1,
         texts.text(
             "plan.gate",
@@ -85,29 +84,31 @@ final class PlanText {
             clean(gate.risk()),
             clean(gate.target())));
     if (gate.nobody().isPresent()) {
-      line(2, texts.text("plan.nobody", clean(gate.nobody().get())));
+      text.line(2, texts.text("plan.nobody", clean(gate.nobody().get())));
       return;
     }
     gate.approvals().stream()
         .collect(Collectors.groupingBy(groups -> groups, LinkedHashMap::new, Collectors.counting()))
         .forEach(
             (groups, number) ->
-                line(2, texts.text("plan.approvals", number, clean(String.join(", ", groups)))));
-    line(
+                text.line(
+                    2, texts.text("plan.approvals", number, clean(String.join(", ", groups)))));
+    text.line(
         2,
         gate.people().isEmpty()
             ? texts.text("plan.nobodyElse")
             : texts.text("plan.people", clean(String.join(", ", gate.people()))));
     if (!gate.forms().isEmpty()) {
-      line(2, texts.text("plan.forms", clean(String.join(", ", gate.forms()))));
+      text.line(2, texts.text("plan.forms", clean(String.join(", ", gate.forms()))));
     }
     gate.expires()
-        .ifPresent(expires -> line(2, texts.text("plan.expires", DurationText.write(expires))));
+        .ifPresent(
+            expires -> text.line(2, texts.text("plan.expires", DurationText.write(expires))));
   }
 
   private void change(PlanAnswer.Change change) {
     String title = change.title().isEmpty() ? "" : ": " + clean(change.title());
-    line(
+    text.line(
         1,
         clean(change.step())
             + title
@@ -116,24 +117,16 @@ final class PlanText {
             + ", "
             + clean(change.risk())
             + "]");
-    line(
+    text.line(
         2,
         change
             .gate()
             .map(gate -> texts.text("describe.gate", clean(gate)))
             .orElseGet(() -> texts.text("plan.unasked")));
-    line(2, texts.text("describe.undo", clean(Sentences.in(change.undo(), texts.language()))));
+    text.line(2, texts.text("describe.undo", clean(Sentences.in(change.undo(), texts.language()))));
   }
 
   private static String clean(String outside) {
     return TerminalText.line(outside);
-  }
-
-  private void head(String title) {
-    text.append(color ? "\u001b[1m" + title + "\u001b[0m" : title).append('\n');
-  }
-
-  private void line(int depth, String line) {
-    text.repeat("  ", depth).append(line).append('\n');
   }
 }

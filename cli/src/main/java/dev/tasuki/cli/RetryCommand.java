@@ -6,7 +6,6 @@ import java.util.SortedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki retry}. */
 @Command(name = "retry", description = "Tries a held step again, also with other inputs.")
 final class RetryCommand extends HeldStepCommand {
   @Option(

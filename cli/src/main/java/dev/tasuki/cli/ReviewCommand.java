@@ -8,15 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** {@code tasuki review}. */
 @Command(
     name = "review",
     description = "Shows what one person passed alone by break-glass, and reviews it.")
-final class ReviewCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
-  String run = "";
+final class ReviewCommand extends OneRunCommand {
 
   @Option(
       names = "--note",

@@ -19,12 +19,10 @@ import java.util.stream.Collectors;
 
 /** A runbook for people who have to decide whether it helps them. */
 final class RunbookText {
-  private static final String INDENT = "  ";
 
   private final Messages texts;
-  private final boolean color;
   private final String language;
-  private final StringBuilder text = new StringBuilder();
+  private final IndentedText text;
 
   /**
    * How it is written.
@@ -34,17 +32,17 @@ final class RunbookText {
   RunbookText(Messages texts, boolean color, String language) {
     this.language = language;
     this.texts = texts;
-    this.color = color;
+    this.text = new IndentedText(color);
   }
 
   String of(CheckedRunbook runbook) {
     RunbookDefinition definition = runbook.definition(language);
-    head(definition.id() + ": " + definition.title());
-    definition.summary().ifPresent(summary -> line(0, TerminalText.line(summary)));
-    line(0, texts.text("describe.target", definition.target().word()));
-    line(0, texts.text("describe.owner", definition.owner()));
+    text.head(definition.id() + ": " + definition.title());
+    definition.summary().ifPresent(summary -> text.line(0, TerminalText.line(summary)));
+    text.line(0, texts.text("describe.target", definition.target().word()));
+    text.line(0, texts.text("describe.owner", definition.owner()));
     if (!definition.premise().isEmpty()) {
-      line(
+      text.line(
           0,
           texts.text(
               "describe.premise",
@@ -53,18 +51,18 @@ final class RunbookText {
                   .collect(Collectors.joining(", "))));
     }
     if (!definition.parameters().isEmpty()) {
-      text.append('\n');
-      head(texts.text("describe.parameters"));
+      text.line(0, "");
+      text.head(texts.text("describe.parameters"));
       definition.parameters().forEach(this::parameter);
     }
     if (!definition.triggers().isEmpty()) {
-      text.append('\n');
-      head(texts.text("describe.triggers"));
+      text.line(0, "");
+      text.head(texts.text("describe.triggers"));
       definition
           .triggers()
           .forEach(
               trigger ->
-                  line(
+                  text.line(
                       1,
                       trigger.source()
                           + ": "
@@ -76,8 +74,8 @@ final class RunbookText {
                           + " → "
                           + trigger.start().word()));
     }
-    text.append('\n');
-    head(texts.text("describe.steps"));
+    text.line(0, "");
+    text.head(texts.text("describe.steps"));
     new StepText(texts, text).write(PlannedSteps.of(runbook.pin(language), Template::text), 1);
     needs(runbook);
     return text.toString();
@@ -91,7 +89,7 @@ final class RunbookText {
                 .defaultValue()
                 .map(value -> texts.text("describe.default", asWritten(parameter, value)))
                 .orElseGet(() -> texts.text("describe.optional"));
-    line(
+    text.line(
         1,
         "%s (%s, %s)%s"
             .formatted(
@@ -118,17 +116,9 @@ final class RunbookText {
                       Sentences.in(PermissionsCommand.written(permission), texts.language())));
     }
     if (!needs.isEmpty()) {
-      text.append('\n');
-      head(texts.text("describe.needs"));
-      needs.forEach(need -> line(1, need));
+      text.line(0, "");
+      text.head(texts.text("describe.needs"));
+      needs.forEach(need -> text.line(1, need));
     }
-  }
-
-  private void head(String title) {
-    text.append(color ? "\u001b[1m" + title + "\u001b[0m" : title).append('\n');
-  }
-
-  private void line(int depth, String line) {
-    text.append(INDENT.repeat(depth)).append(line).append('\n');
   }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki runbooks}. */
 @Command(
     name = "runbooks",
     description = "The runbooks; with words only those whose texts or alerts have all of them.")

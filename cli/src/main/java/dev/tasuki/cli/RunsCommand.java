@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki runs}. */
 @Command(name = "runs", description = "What is going on, the newest first.")
 final class RunsCommand extends ServerCommand {
   @Option(
@@ -80,7 +79,7 @@ final class RunsCommand extends ServerCommand {
       terminal().print(text("runs.none") + "\n");
       return ExitCode.DONE;
     }
-    TextTable listing = new TextTable(text("runs.head").split("\\|", -1), terminal().color());
+    TextTable listing = table("runs.head");
     for (RunSummary run : reply.value()) {
       listing.row(
           run.id(),

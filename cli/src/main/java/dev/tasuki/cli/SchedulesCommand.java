@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki schedules}. */
 @Command(
     name = "schedules",
     description = "What the clock starts, and when next.",
@@ -27,22 +26,19 @@ import picocli.CommandLine.Parameters;
 final class SchedulesCommand extends ServerCommand {
   @Override
   ExitCode execute() {
-    Api.Reply<List<ScheduleSummary>> reply = api().list("schedules", ScheduleSummary.class);
-    TextTable table = new TextTable(text("schedules.head").split("\\|", -1), terminal().color());
-    for (ScheduleSummary one : reply.value()) {
-      table.row(
-          TerminalText.line(one.id()),
-          TerminalText.line(one.start()),
-          TerminalText.line(one.cron() + " " + one.zone()),
-          one.next().map(this::time).orElse("-"),
-          Long.toString(one.skipped() + one.missed()),
-          text(
-              "schedules." + one.state().name().toLowerCase(Locale.ROOT),
-              TerminalText.line(Sentences.in(one.note(), terminal().language()))));
-    }
-    String shown = reply.value().isEmpty() ? text("schedules.none") + "\n" : table.text();
-    terminal().print(output == Output.json ? reply.json() + "\n" : shown);
-    return ExitCode.DONE;
+    return printList("schedules", api().list("schedules", ScheduleSummary.class), this::rows);
+  }
+
+  private void rows(TextTable listing, ScheduleSummary one) {
+    listing.row(
+        TerminalText.line(one.id()),
+        TerminalText.line(one.start()),
+        TerminalText.line(one.cron() + " " + one.zone()),
+        one.next().map(this::time).orElse("-"),
+        Long.toString(one.skipped() + one.missed()),
+        text(
+            "schedules." + one.state().name().toLowerCase(Locale.ROOT),
+            TerminalText.line(Sentences.in(one.note(), terminal().language()))));
   }
 
   @Command(
@@ -52,10 +48,9 @@ final class SchedulesCommand extends ServerCommand {
   static final class Plan extends ConfiguredCommand {
     @Override
     ExitCode execute() {
-      var _ = configuration(file());
-      JavaRoom room = new JavaRoom(terminal(), messages());
+      var _ = terminal().configuration(file());
       return ApplicationCommand.exit(
-          room.await(room.work(Program.SCHEDULE_PLAN, "256m", List.of(file().toString()))));
+          work(Program.SCHEDULE_PLAN, "256m", List.of(file().toString())));
     }
   }
 

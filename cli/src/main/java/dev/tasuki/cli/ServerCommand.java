@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -58,7 +59,7 @@ abstract class ServerCommand extends TerminalCommand {
       URI base = new URI(address.endsWith("/") ? address : address + "/");
       if (base.getHost() == null
           || !("http".equals(base.getScheme()) || "https".equals(base.getScheme()))) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("server.invalid", address));
+        throw wrongUsage("server.invalid", address);
       }
       return base;
     } catch (URISyntaxException e) {
@@ -84,7 +85,7 @@ abstract class ServerCommand extends TerminalCommand {
     for (String one : written) {
       int sign = one.indexOf('=');
       if (sign < 1) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("answer.field", one));
+        throw wrongUsage("answer.field", one);
       }
       values.put(one.substring(0, sign), one.substring(sign + 1));
     }
@@ -105,7 +106,7 @@ abstract class ServerCommand extends TerminalCommand {
     }
     Path file = defaultFile();
     if (!Files.exists(file)) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("token.none", file));
+      throw wrongUsage("token.none", file);
     }
     return fromFile(file);
   }
@@ -140,5 +141,20 @@ abstract class ServerCommand extends TerminalCommand {
     } catch (IOException e) {
       throw new CliException(ExitCode.NO, text("token.unreadable", file), e);
     }
+  }
+
+  /**
+   * Prints a list as JSON, or as a table under the text {@code NAME.head}, or {@code NAME.none}.
+   */
+  final <T> ExitCode printList(
+      String name, Api.Reply<List<T>> reply, BiConsumer<TextTable, T> rows) {
+    if (output == Output.json || reply.value().isEmpty()) {
+      terminal().print((output == Output.json ? reply.json() : text(name + ".none")) + "\n");
+    } else {
+      TextTable listing = table(name + ".head");
+      reply.value().forEach(one -> rows.accept(listing, one));
+      terminal().print(listing.text());
+    }
+    return ExitCode.DONE;
   }
 }

@@ -20,7 +20,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki setup}. */
 @Command(
     name = "setup",
     description =
@@ -41,7 +40,7 @@ final class SetupCommand extends ConfiguredCommand {
   @Override
   ExitCode execute() throws IOException {
     Path file = file();
-    TasukiConfiguration configuration = configuration(file);
+    TasukiConfiguration configuration = terminal().configuration(file);
     if (print) {
       terminal().print(lines(new OperatorLines(configuration.temporal())));
       return ExitCode.DONE;
@@ -57,9 +56,7 @@ final class SetupCommand extends ConfiguredCommand {
     if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
       tell("setup.root", String.join(" ", created));
     }
-    JavaRoom room = new JavaRoom(terminal(), messages());
-    return ApplicationCommand.exit(
-        room.await(room.work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString()))));
+    return ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
   }
 
   private String lines(OperatorLines temporal) {

@@ -2,15 +2,11 @@ package dev.tasuki.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** {@code tasuki show}. */
 @Command(
     name = "show",
     description = "One run: what is wrong, changed so far, now, who is waited for, what to do.")
-final class ShowCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
-  String run = "";
+final class ShowCommand extends OneRunCommand {
 
   @Option(
       names = "--watch",

@@ -13,7 +13,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki slack}. */
 @Command(
     name = "slack",
     description = "Sets up the Slack app by which people approve changes.",
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
     subcommands = SlackCommand.Manifest.class)
 final class SlackCommand extends CommandGroup {
 
-  /** {@code tasuki slack manifest}. */
   @Command(
       name = "manifest",
       description =
@@ -59,7 +57,7 @@ final class SlackCommand extends CommandGroup {
     @Override
     ExitCode execute() {
       Optional<TasukiConfiguration> configuration =
-          LibraryCommand.configuration(config, terminal());
+          terminal().configurationFile(config).map(terminal()::configuration);
       boolean socket =
           socketMode
               || (url.isEmpty()
@@ -73,8 +71,7 @@ final class SlackCommand extends CommandGroup {
               : Optional.of(
                   url.or(() -> configuration.map(found -> found.links().starter()))
                       .map(this::reachable)
-                      .orElseThrow(
-                          () -> new CliException(ExitCode.WRONG_USAGE, text("slack.url.missing"))));
+                      .orElseThrow(() -> wrongUsage("slack.url.missing")));
       Locale language =
           configuration.map(TasukiConfiguration::language).orElse(terminal().language());
       Map<String, Object> manifest =
@@ -107,7 +104,7 @@ final class SlackCommand extends CommandGroup {
       } catch (URISyntaxException e) {
         throw new CliException(ExitCode.WRONG_USAGE, text("slack.url", address), e);
       }
-      throw new CliException(ExitCode.WRONG_USAGE, text("slack.url", address));
+      throw wrongUsage("slack.url", address);
     }
   }
 }

@@ -5,41 +5,22 @@ import dev.tasuki.api.StartAnswer;
 import dev.tasuki.api.StartRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.TerminalText;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** {@code tasuki start}. */
 @Command(
     name = "start",
     description =
         "Starts a runbook and prints the run's id and links; before it executes it shows the plan and"
             + " asks.")
-final class StartCommand extends ServerCommand {
+final class StartCommand extends NewRunCommand {
   private static final String EXECUTE = "execute";
   private static final List<String> MODES = List.of("diagnose", "dry-run", EXECUTE);
   private static final String PRODUCTION = "production";
-
-  @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
-  String runbook = "";
-
-  @Option(
-      names = "-p",
-      paramLabel = "NAME=VALUE",
-      description = "A parameter; may be given more than once.")
-  Map<String, String> parameters = new LinkedHashMap<>();
-
-  @Option(
-      names = "--target",
-      paramLabel = "NAME",
-      description = "The cluster or account; may be left out where only one fits.")
-  @Nullable String target;
 
   @Option(
       names = "--mode",
@@ -68,11 +49,11 @@ final class StartCommand extends ServerCommand {
   @Override
   ExitCode execute() {
     if (!MODES.contains(mode)) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("start.mode", mode));
+      throw wrongUsage("start.mode", mode);
     }
     boolean executes = mode.equals(EXECUTE);
     if (executes && !yes && !terminal().interactive()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("start.yes"));
+      throw wrongUsage("start.yes");
     }
     Api api = api();
     StartRequest request = request(Optional.ofNullable(target), Optional.empty());

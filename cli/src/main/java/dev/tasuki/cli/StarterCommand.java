@@ -3,7 +3,6 @@ package dev.tasuki.cli;
 import dev.tasuki.installation.Program;
 import picocli.CommandLine.Command;
 
-/** {@code tasuki starter}. */
 @Command(name = "starter", description = "Runs the starter in this terminal.")
 final class StarterCommand extends ApplicationCommand {
   @Override

@@ -8,12 +8,11 @@ import java.util.List;
 
 /** The steps of a runbook for people, one below the other. */
 final class StepText {
-  private static final String INDENT = "  ";
 
   private final Messages texts;
-  private final StringBuilder text;
+  private final IndentedText text;
 
-  StepText(Messages texts, StringBuilder text) {
+  StepText(Messages texts, IndentedText text) {
     this.texts = texts;
     this.text = text;
   }
@@ -25,24 +24,24 @@ final class StepText {
   }
 
   private void step(PlannedStep step, int depth) {
-    step.when().ifPresent(when -> line(depth, told("describe.when", when)));
+    step.when().ifPresent(when -> text.line(depth, told("describe.when", when)));
     boolean whole = step.kind() == PlannedStep.Kind.GROUP && step.step().isEmpty();
-    line(depth, whole ? told("outline.whole") : first(step));
-    step.target().ifPresent(target -> line(depth + 1, told("outline.target", target)));
-    step.gate().ifPresent(gate -> line(depth + 1, told("describe.gate", gate)));
+    text.line(depth, whole ? told("outline.whole") : first(step));
+    step.target().ifPresent(target -> text.line(depth + 1, told("outline.target", target)));
+    step.gate().ifPresent(gate -> text.line(depth + 1, told("describe.gate", gate)));
     if (!step.locks().isEmpty()) {
-      line(depth + 1, told("outline.lock", String.join(", ", step.locks())));
+      text.line(depth + 1, told("outline.lock", String.join(", ", step.locks())));
     }
     if (!step.guards().isEmpty()) {
-      line(depth + 1, told("outline.guards", String.join(", ", step.guards())));
+      text.line(depth + 1, told("outline.guards", String.join(", ", step.guards())));
     }
     step.undo()
         .filter(undo -> !undo.isEmpty())
-        .ifPresent(undo -> line(depth + 1, told("describe.undo", undo)));
+        .ifPresent(undo -> text.line(depth + 1, told("describe.undo", undo)));
     step.noUndo()
         .ifPresent(
             why ->
-                line(
+                text.line(
                     depth + 1,
                     told(
                         "describe.noundo",
@@ -126,9 +125,5 @@ final class StepText {
 
   private static String clean(String outside) {
     return TerminalText.line(outside);
-  }
-
-  private void line(int depth, String line) {
-    text.append(INDENT.repeat(depth)).append(line).append('\n');
   }
 }

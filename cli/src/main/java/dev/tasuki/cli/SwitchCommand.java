@@ -35,10 +35,10 @@ abstract class SwitchCommand extends ServerCommand {
   ExitCode execute() {
     int named = (run == null ? 0 : 1) + (target == null ? 0 : 1) + (all ? 1 : 0);
     if (named != 1) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("switch.one"));
+      throw wrongUsage("switch.one");
     }
     if (needsReason() && reason.isBlank()) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("reason.missing", action()));
+      throw wrongUsage("reason.missing", action());
     }
     return order(
         api(),

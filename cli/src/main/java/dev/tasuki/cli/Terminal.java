@@ -1,7 +1,12 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.installation.CommandName;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Locale;
@@ -40,5 +45,21 @@ record Terminal(
     out.flush();
     err.println(CommandName.in(text));
     err.flush();
+  }
+
+  /** The tasuki.yml that is named, else that of the environment, else the one here. */
+  Optional<Path> configurationFile(Optional<Path> named) {
+    return named
+        .or(() -> variable("TASUKI_CONFIG").map(Path::of))
+        .or(() -> Optional.of(Path.of("tasuki.yml")).filter(Files::exists));
+  }
+
+  /** Reads it; with mistakes in it the command ends and shows them. */
+  TasukiConfiguration configuration(Path file) {
+    Loaded loaded = ConfigurationReader.read(file, environment);
+    return loaded
+        .configuration()
+        .orElseThrow(
+            () -> new CliException(ExitCode.NO, "\n" + loaded.text(language).stripTrailing()));
   }
 }

@@ -1,6 +1,8 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.installation.Program;
 import dev.tasuki.message.Messages;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,4 +47,20 @@ abstract class TerminalCommand implements Callable<Integer> {
   }
 
   abstract ExitCode execute() throws Exception;
+
+  /** Ends the command, which was typed wrongly. */
+  final CliException wrongUsage(String key, Object... arguments) {
+    return new CliException(ExitCode.WRONG_USAGE, text(key, arguments));
+  }
+
+  /** A table under the text of this key, whose columns are separated by bars. */
+  final TextTable table(String heading) {
+    return new TextTable(text(heading).split("\\|", -1), terminal().color());
+  }
+
+  /** Runs a program that ends by itself in a JVM of its own, and gives its exit code. */
+  final int work(Program program, String heap, List<String> arguments) {
+    JavaRoom room = new JavaRoom(terminal(), messages());
+    return room.await(room.work(program, heap, arguments));
+  }
 }

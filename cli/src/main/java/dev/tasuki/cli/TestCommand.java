@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki test}. */
 @Command(
     name = "test",
     description =
@@ -51,10 +50,10 @@ final class TestCommand extends LibraryCommand {
   @Override
   ExitCode execute() {
     if (least < 0 || least > MOST_PERCENT) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("test.percent", least));
+      throw wrongUsage("test.percent", least);
     }
     if (watch && output == Output.json) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("test.watch"));
+      throw wrongUsage("test.watch");
     }
     List<String> arguments = new ArrayList<>();
     for (Path folder : folders()) {
@@ -73,7 +72,6 @@ final class TestCommand extends LibraryCommand {
     }
     arguments.add("--");
     paths.forEach(path -> arguments.add(path.toString()));
-    JavaRoom room = new JavaRoom(terminal(), messages());
-    return ApplicationCommand.exit(room.await(room.work(Program.TRIALS, "256m", arguments)));
+    return ApplicationCommand.exit(work(Program.TRIALS, "256m", arguments));
   }
 }

@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tasuki token}. */
 @Command(
     name = "token",
     description = "Makes the tokens by which people and systems show who they are.",
@@ -27,7 +26,6 @@ import picocli.CommandLine.Parameters;
     subcommands = TokenCommand.New.class)
 final class TokenCommand extends CommandGroup {
 
-  /** {@code tasuki token new}. */
   @Command(
       name = "new",
       description =
@@ -66,10 +64,10 @@ final class TokenCommand extends CommandGroup {
       boolean client = name.startsWith(ApiSettings.CLIENT);
       String plain = alerts || client ? name.substring(name.indexOf(':') + 1) : name;
       if (!NAME.matcher(plain).matches()) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("token.name", name));
+        throw wrongUsage("token.name", name);
       }
       if (alerts && expires.isPresent()) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("token.alert.expires"));
+        throw wrongUsage("token.alert.expires");
       }
       LocalDate until = until();
       byte[] random = new byte[BYTES];
@@ -97,7 +95,7 @@ final class TokenCommand extends CommandGroup {
         throw new CliException(ExitCode.WRONG_USAGE, text("token.date", expires.get()), e);
       }
       if (!until.isAfter(today)) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("token.past", until));
+        throw wrongUsage("token.past", until);
       }
       return until;
     }
@@ -152,7 +150,7 @@ final class TokenCommand extends CommandGroup {
     /** Where there is no tasuki.yml here, nobody is known. */
     private boolean known(String member) {
       return found()
-          .map(this::configuration)
+          .map(terminal()::configuration)
           .map(TasukiConfiguration::people)
           .filter(people -> people.members().containsKey(member))
           .isPresent();
@@ -165,7 +163,7 @@ final class TokenCommand extends CommandGroup {
                   + integration.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")
                   + "_TOKEN"
               : "file:" + out.toAbsolutePath().normalize();
-      Optional<TasukiConfiguration> here = found().map(this::configuration);
+      Optional<TasukiConfiguration> here = found().map(terminal()::configuration);
       boolean known = here.filter(file -> file.alerts().containsKey(integration)).isPresent();
       String entry =
           """

@@ -4,7 +4,6 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki tools}. */
 @Command(name = "tools", description = "Fetches ahead what the demo and the tests need.")
 final class ToolsCommand extends TerminalCommand {
   @Option(

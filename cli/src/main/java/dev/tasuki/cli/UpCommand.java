@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code tasuki up}. */
 @Command(
     name = "up",
     description =
@@ -39,7 +38,7 @@ final class UpCommand extends TerminalCommand {
   ExitCode execute() {
     if (config == null) {
       if (temporal != null) {
-        throw new CliException(ExitCode.WRONG_USAGE, text("up.temporal"));
+        throw wrongUsage("up.temporal");
       }
       List<String> up = new ArrayList<>(List.of("up"));
       up.addAll(cluster.arguments(this));
@@ -49,7 +48,7 @@ final class UpCommand extends TerminalCommand {
       return Demonstration.run(up, terminal());
     }
     if (aws != null) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("up.aws"));
+      throw wrongUsage("up.aws");
     }
     SortedMap<String, String> more = new TreeMap<>();
     if (temporal != null) {

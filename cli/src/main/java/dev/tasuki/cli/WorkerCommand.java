@@ -3,7 +3,6 @@ package dev.tasuki.cli;
 import dev.tasuki.installation.Program;
 import picocli.CommandLine.Command;
 
-/** {@code tasuki worker}. */
 @Command(name = "worker", description = "Runs a worker in this terminal.")
 final class WorkerCommand extends ApplicationCommand {
   @Override

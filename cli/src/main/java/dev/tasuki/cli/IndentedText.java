@@ -1,0 +1,24 @@
+package dev.tasuki.cli;
+
+/** Headings, and lines below them. */
+final class IndentedText {
+  private final boolean color;
+  private final StringBuilder text = new StringBuilder();
+
+  IndentedText(boolean color) {
+    this.color = color;
+  }
+
+  void head(String title) {
+    line(0, color ? "\u001b[1m" + title + "\u001b[0m" : title);
+  }
+
+  void line(int depth, String line) {
+    text.repeat("  ", depth).append(line).append('\n');
+  }
+
+  @Override
+  public String toString() {
+    return text.toString();
+  }
+}
