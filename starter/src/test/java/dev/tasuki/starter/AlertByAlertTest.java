@@ -1,6 +1,5 @@
 package dev.tasuki.starter;
 
-import static dev.tasuki.starter.StarterFixture.ALERT_TOKEN;
 import static dev.tasuki.starter.StarterFixture.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,7 +117,7 @@ final class AlertByAlertTest {
   }
 
   private static JsonNode post(AlertPost alerts) {
-    HttpResponse<String> answer = starter.post("/alerts/am", ALERT_TOKEN, alerts.body());
+    HttpResponse<String> answer = starter.alert("am", alerts.body());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
     return StarterFixture.json(answer);
   }
@@ -206,10 +205,7 @@ final class AlertByAlertTest {
   })
   void whatALabelSaysWronglyIsToldAsItIsWritten(String cluster, String node, String told) {
     HttpResponse<String> answer =
-        starter.post(
-            "/alerts/am-careful",
-            ALERT_TOKEN,
-            one(labels("cluster", cluster, "node", node), Map.of()).body());
+        starter.alert("am-careful", one(labels("cluster", cluster, "node", node), Map.of()).body());
     JsonNode said = StarterFixture.json(answer);
     assertThat(said.path("runs")).as(answer.body()).isEmpty();
     assertThat(all(said, "notStarted", "runbook")).containsExactly("node-replace");
@@ -333,7 +329,7 @@ final class AlertByAlertTest {
         new AlertPost()
             .with("firing", labels("cluster", "prod-a", "node", "old-2"), Map.of(), LONG_AGO);
     try (StarterFixture elsewhere = StarterFixture.withRunbooks(runbooks)) {
-      HttpResponse<String> there = elsewhere.post("/alerts/am", ALERT_TOKEN, old.body());
+      HttpResponse<String> there = elsewhere.alert("am", old.body());
       String id = all(StarterFixture.json(there), "runs", "id").getFirst();
       starter
           .client

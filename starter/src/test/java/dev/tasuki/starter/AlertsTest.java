@@ -224,7 +224,7 @@ final class AlertsTest {
   }
 
   private static HttpResponse<String> post(String integration, String body) {
-    return starter.post("/alerts/" + integration, ALERT_TOKEN, body);
+    return starter.alert(integration, body);
   }
 
   private static JsonNode run(HttpResponse<String> answer) {

@@ -193,6 +193,21 @@ final class StarterFixture implements AutoCloseable {
         configuration, HttpRequest.newBuilder().POST(BodyPublishers.ofString(body)), path, token);
   }
 
+  HttpResponse<String> alert(String integration, String body) {
+    return alert(configuration, integration, body);
+  }
+
+  /** Posts as a sender of alerts does: again, while a busy starter asks for that. */
+  HttpResponse<String> alert(TasukiConfiguration at, String integration, String body) {
+    HttpResponse<String> answer;
+    int sent = 0;
+    do {
+      HttpRequest.Builder request = HttpRequest.newBuilder().POST(BodyPublishers.ofString(body));
+      answer = send(at, request, "/alerts/" + integration, Optional.of(ALERT_TOKEN));
+    } while (answer.statusCode() == 503 && ++sent < 5);
+    return answer;
+  }
+
   HttpResponse<String> send(
       TasukiConfiguration at, HttpRequest.Builder request, String path, Optional<String> token) {
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));

@@ -14,12 +14,9 @@ import dev.tasuki.storm.StormBoard;
 import dev.tasuki.storm.StormLimits;
 import dev.tasuki.storm.StormRulings;
 import dev.tasuki.storm.Storms;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -49,7 +46,7 @@ final class StormsTest {
   }
 
   private JsonNode post(String body) {
-    HttpResponse<String> answer = starter.post("/alerts/am", ALERT_TOKEN, body);
+    HttpResponse<String> answer = starter.alert("am", body);
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
     return StarterFixture.json(answer);
   }
@@ -109,12 +106,10 @@ final class StormsTest {
                       CompletableFuture.supplyAsync(
                           () ->
                               StarterFixture.json(
-                                  starter.send(
+                                  starter.alert(
                                       i % 2 == 0 ? starter.configuration() : starter.beside(),
-                                      HttpRequest.newBuilder()
-                                          .POST(BodyPublishers.ofString(alert("n" + i))),
-                                      "/alerts/am",
-                                      Optional.of(ALERT_TOKEN))),
+                                      "am",
+                                      alert("n" + i))),
                           senders))
               .toList()
               .stream()
@@ -130,12 +125,7 @@ final class StormsTest {
     IntStream.range(0, 3).forEach(i -> post(alert("n" + i)));
     try (StarterServer next = StarterFixture.start(starter.beside())) {
       assertThat(next.port()).isPositive();
-      HttpResponse<String> answer =
-          starter.send(
-              starter.beside(),
-              HttpRequest.newBuilder().POST(BodyPublishers.ofString(alert("n4"))),
-              "/alerts/am",
-              Optional.of(ALERT_TOKEN));
+      HttpResponse<String> answer = starter.alert(starter.beside(), "am", alert("n4"));
       assertThat(code(StarterFixture.json(answer))).isEqualTo("TSK336");
     }
   }
@@ -145,7 +135,7 @@ final class StormsTest {
     String lost = alert("lost");
     String run;
     try (StarterFixture other = StarterFixture.withWorker(THREE)) {
-      HttpResponse<String> answer = other.post("/alerts/am", ALERT_TOKEN, lost);
+      HttpResponse<String> answer = other.alert("am", lost);
       run = StarterFixture.json(answer).path("runs").path(0).path("id").asText();
     }
     post(alert("n0"));
@@ -240,8 +230,7 @@ final class StormsTest {
   @Test
   void runsThatOnlyLookedMakeNoAlert() {
     for (int i = 1; i <= 3; i++) {
-      HttpResponse<String> answer =
-          starter.post("/alerts/am-careful", ALERT_TOKEN, alert("changed-" + i));
+      HttpResponse<String> answer = starter.alert("am-careful", alert("changed-" + i));
       assertThat(states(StarterFixture.json(answer))).containsExactly("started");
     }
   }
