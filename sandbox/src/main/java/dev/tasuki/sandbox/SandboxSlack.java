@@ -4,8 +4,6 @@ import dev.tasuki.record.QuestionReference;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.sandbox.slack.SlackUser;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
@@ -30,24 +28,13 @@ public final class SandboxSlack implements AutoCloseable {
     String signingSecret = DemoPerson.secret();
     List<SlackUser> users =
         people.stream().map(person -> new SlackUser(person.slackUser(), person.name())).toList();
-    try {
-      SlackStandIn standIn =
-          SlackStandIn.start(
-              new SlackStandIn.Options(
-                  port,
-                  token,
-                  TEAM,
-                  CHANNEL,
-                  "incidents",
-                  signingSecret,
-                  users,
-                  Clock.systemUTC()));
-      standIn.connect(URI.create(starter));
-      return new SandboxSlack(
-          standIn, new SlackSettings(standIn.api(), CHANNEL, TEAM, token, signingSecret));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot start the Slack stand-in", e);
-    }
+    SlackStandIn standIn =
+        SlackStandIn.start(
+            new SlackStandIn.Options(
+                port, token, TEAM, CHANNEL, "incidents", signingSecret, users, Clock.systemUTC()));
+    standIn.connect(URI.create(starter));
+    return new SandboxSlack(
+        standIn, new SlackSettings(standIn.api(), CHANNEL, TEAM, token, signingSecret));
   }
 
   /** The page that shows the channel. */

@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.standin.LoopbackHttp;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** One request to the objects, one answer. Not thread-safe: the stand-in calls under its lock. */
 final class KubernetesApi {
@@ -38,7 +35,7 @@ final class KubernetesApi {
    * @throws ApiStatus for every refusal
    */
   Outcome answer(ResourcePath path, LoopbackHttp.Request request) {
-    SortedMap<String, String> query = query(request.query());
+    SortedMap<String, String> query = request.parameters();
     boolean dryRun = query.containsKey("dryRun");
     return switch (request.method()) {
       case "GET" -> path.name().isEmpty() ? list(path, query) : Outcome.unchanged(200, find(path));
@@ -59,22 +56,6 @@ final class KubernetesApi {
       default ->
           throw ApiStatus.of(405, "MethodNotAllowed", "the server does not allow this method");
     };
-  }
-
-  /** What a query says, decoded. */
-  static SortedMap<String, String> query(String raw) {
-    SortedMap<String, String> query = new TreeMap<>();
-    for (String pair : raw.split("&", -1)) {
-      int equal = pair.indexOf('=');
-      if (equal > 0) {
-        query.put(pair.substring(0, equal), decode(pair.substring(equal + 1)));
-      }
-    }
-    return query;
-  }
-
-  private static String decode(String text) {
-    return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 
   private ObjectNode find(ResourcePath path) {

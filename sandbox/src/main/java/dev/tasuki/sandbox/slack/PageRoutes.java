@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox.slack;
 
-import com.sun.net.httpserver.HttpExchange;
+import dev.tasuki.installation.Release;
 import dev.tasuki.json.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import dev.tasuki.sandbox.standin.Content;
+import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
+import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,26 +30,25 @@ final class PageRoutes {
     this.workspace = workspace;
   }
 
-  HttpReply serve(HttpExchange exchange) throws IOException, InterruptedException {
-    String path = exchange.getRequestURI().getPath();
-    boolean reads = "GET".equals(exchange.getRequestMethod());
+  Response serve(Request request) throws InterruptedException {
+    String path = request.path();
+    boolean reads = "GET".equals(request.method());
     if (reads && path.equals("/")) {
-      return HttpReply.of(200, "text/html; charset=utf-8", page.shell(options.users()))
-          .with("Content-Security-Policy", POLICY);
+      return file("text/html", page.shell(options.users())).with("Content-Security-Policy", POLICY);
     }
     if (reads && path.equals("/page.js")) {
-      return HttpReply.of(200, "text/javascript; charset=utf-8", resource("page.js"));
+      return file("text/javascript", Release.text(PageRoutes.class, "page.js"));
     }
     if (reads && path.equals("/page.css")) {
-      return HttpReply.of(200, "text/css; charset=utf-8", resource("page.css"));
+      return file("text/css", Release.text(PageRoutes.class, "page.css"));
     }
-    if (exchange.getRequestHeaders().getFirst(OURS) == null) {
-      return HttpReply.text(404, "there is nothing here");
+    if (!request.headers().containsKey(OURS)) {
+      return Response.text(404, "there is nothing here");
     }
-    Map<String, Object> in = JsonTrees.parseMap(SlackServer.body(exchange)).orElse(Map.of());
+    Map<String, Object> in = JsonTrees.parseMap(request.body().text()).orElse(Map.of());
     String user = JsonTrees.text(in.get("user"));
     if (options.users().stream().noneMatch(u -> u.id().equals(user))) {
-      return HttpReply.text(400, "there is no such user");
+      return Response.text(400, "there is no such user");
     }
     Gestures person = standIn.as(user);
     UnaryOperator<String> given = key -> JsonTrees.text(in.get(key));
@@ -69,26 +68,25 @@ final class PageRoutes {
         person.fill(
             given.apply("field"),
             Json.convert(in.getOrDefault("values", List.of()), String[].class));
-        yield HttpReply.json(200, "{}");
+        yield Response.json(200, Map.of());
       }
       case "/page/choices" ->
-          HttpReply.json(
-              200, Json.write(person.choices(given.apply("field"), given.apply("typed"))));
+          Response.json(200, person.choices(given.apply("field"), given.apply("typed")));
       case "/page/locale" -> {
         standIn.directory().set(user, "locale", given.apply("locale"));
-        yield HttpReply.json(200, "{}");
+        yield Response.json(200, Map.of());
       }
       case "/page/submit" -> done(person.submit());
       case "/page/cancel" -> {
         standIn.cancel(user);
-        yield HttpReply.json(200, "{}");
+        yield Response.json(200, Map.of());
       }
       case "/page/command" -> done(standIn.command(user, JsonTrees.text(in.get("text"))));
-      default -> HttpReply.text(404, "there is nothing here");
+      default -> Response.text(404, "there is nothing here");
     };
   }
 
-  private HttpReply state(String user, Map<String, Object> in) throws InterruptedException {
+  private Response state(String user, Map<String, Object> in) throws InterruptedException {
     long seen = in.get("seen") instanceof Number number ? number.longValue() : -1;
     long version = workspace.awaitNewer(seen, POLL);
     Optional<OpenView> modal = workspace.view(user);
@@ -100,19 +98,14 @@ final class PageRoutes {
     answer.put("shown", in.getOrDefault("channel", options.channel()));
     answer.put("modalId", modal.map(open -> open.id() + ":" + open.revision()).orElse(""));
     answer.put("modal", modal.map(page::modal).orElse(""));
-    return HttpReply.json(200, Json.write(answer));
+    return Response.json(200, answer);
   }
 
-  private static HttpReply done(SlackStandIn.Answer answer) {
-    return HttpReply.json(200, Json.write(answer));
+  private static Response done(SlackStandIn.Answer answer) {
+    return Response.json(200, answer);
   }
 
-  private static String resource(String name) throws IOException {
-    try (InputStream in = PageRoutes.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IOException("the stand-in's " + name + " is not on the class path");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static Response file(String type, String text) {
+    return new Response(200, type + "; charset=utf-8", Content.of(text));
   }
 }

@@ -1,8 +1,11 @@
 package dev.tasuki.sandbox.slack;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Barriers;
+import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.slackapp.SlackApp;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
 public final class SlackStandIn implements AutoCloseable {
   private final Options options;
   private final Workspace workspace;
-  private final Holds holds = new Holds();
+  private final Barriers<String> barriers = new Barriers<>();
   private final SlackFaults faults;
   private final SlackDirectory directory;
   private final OpenedChannels channels;
@@ -26,7 +29,7 @@ public final class SlackStandIn implements AutoCloseable {
   private final AtomicReference<Optional<URI>> starter = new AtomicReference<>(Optional.empty());
   private final StarterCalls calls;
 
-  private final SlackServer server;
+  private final LoopbackHttp server;
 
   /**
    * What the workspace is.
@@ -59,7 +62,7 @@ public final class SlackStandIn implements AutoCloseable {
    */
   public record Answer(int status, String body) {}
 
-  private SlackStandIn(Options options) throws IOException {
+  private SlackStandIn(Options options) {
     this.options = options;
     this.workspace = new Workspace(options.clock());
     this.calls = new StarterCalls(options.signingSecret(), options.clock());
@@ -67,19 +70,20 @@ public final class SlackStandIn implements AutoCloseable {
     this.directory = new SlackDirectory(options);
     this.channels = new OpenedChannels(options);
     WebApi api = new WebApi(workspace, options.team(), options.channel(), directory, channels);
-    this.server = new SlackServer(this, options, workspace, api, holds, scopes);
+    this.server =
+        LoopbackHttp.start(
+            options.port(),
+            new SlackServer(this, options, workspace, api, barriers, scopes)::answer);
   }
 
   /** Starts it; the page is at {@link #url}. */
-  public static SlackStandIn start(Options options) throws IOException {
-    SlackStandIn standIn = new SlackStandIn(options);
-    standIn.server.start();
-    return standIn;
+  public static SlackStandIn start(Options options) {
+    return new SlackStandIn(options);
   }
 
   /** The page. */
   public URI url() {
-    return URI.create("http://127.0.0.1:" + server.port() + "/");
+    return URI.create(server.url() + "/");
   }
 
   /** Base URL of the Web API, for {@code slack.api} of {@code tasuki.yml}. */
@@ -173,9 +177,9 @@ public final class SlackStandIn implements AutoCloseable {
     }
   }
 
-  /** Holds the next call of a method back until it is released. */
-  public Holds.Hold hold(String method, SlackMoment moment) {
-    return holds.next(method, moment);
+  /** Holds the calls of a method back until they are released. */
+  public Barrier hold(String method, Moment moment) {
+    return barriers.hold(method::equals, moment);
   }
 
   /** Answers the next calls of a method with 429. */
@@ -292,8 +296,8 @@ public final class SlackStandIn implements AutoCloseable {
 
   @Override
   public void close() {
-    holds.releaseAll();
-    server.stop();
+    barriers.releaseAll();
+    server.close();
     socket.stop();
     calls.close();
   }

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.standin;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -48,6 +49,29 @@ public final class LoopbackHttp implements AutoCloseable {
       return URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
+    /** The parameters of its query. */
+    public SortedMap<String, String> parameters() {
+      return pairs(query);
+    }
+
+    /** The fields of the form that is its body. */
+    public SortedMap<String, String> form() {
+      return pairs(body.text());
+    }
+
+    private static SortedMap<String, String> pairs(String encoded) {
+      SortedMap<String, String> pairs = new TreeMap<>();
+      for (String pair : encoded.split("&", -1)) {
+        int equals = pair.indexOf('=');
+        if (equals > 0) {
+          pairs.put(
+              URLDecoder.decode(pair.substring(0, equals), StandardCharsets.UTF_8),
+              URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8));
+        }
+      }
+      return pairs;
+    }
+
     /** The value of a header, by its name in lower case; empty text if it is missing. */
     public String header(String name) {
       return headers.getOrDefault(name, "");
@@ -63,6 +87,20 @@ public final class LoopbackHttp implements AutoCloseable {
       int status, String contentType, Content body, SortedMap<String, String> headers) {
     public Response(int status, String contentType, Content body) {
       this(status, contentType, body, new TreeMap<>());
+    }
+
+    public static Response json(int status, Object body) {
+      return new Response(status, "application/json; charset=utf-8", Content.of(Json.write(body)));
+    }
+
+    public static Response text(int status, String body) {
+      return new Response(status, "text/plain; charset=utf-8", Content.of(body));
+    }
+
+    public Response with(String header, String value) {
+      SortedMap<String, String> more = new TreeMap<>(headers);
+      more.put(header, value);
+      return new Response(status, contentType, body, more);
     }
 
     public boolean ok() {

@@ -11,6 +11,8 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.runmessage.RunButtons;
 import dev.tasuki.runmessage.RunMessage;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.slack.SlackFailures;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +60,7 @@ class AnnouncerTest {
   @Test
   void adoptsTheMessageWhoseAnswerGotLost() throws Exception {
     try (SlackFixture fixture = new SlackFixture(Duration.ofMillis(700))) {
-      Holds.Hold hold = fixture.slack.hold("chat.postMessage", SlackMoment.BEFORE_ANSWER);
+      Barrier hold = fixture.slack.hold("chat.postMessage", Moment.AFTER_EFFECT);
       assertThatThrownBy(() -> fixture.announce(Views.running(now, "ill"), new TreeMap<>()))
           .satisfies(
               e ->

@@ -12,6 +12,8 @@ import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.people.Addressees;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.slack.NotifyHand;
 import dev.tasuki.slack.OpenChannelHand;
 import dev.tasuki.slack.PostMessageHand;
@@ -66,7 +68,7 @@ class ChannelsAndNoticesTest {
 
   @Test
   void afterALostAnswerAndARateLimitTheSameChannelIsCompleted() {
-    Holds.Hold hold = fixture.slack.hold("conversations.create", SlackMoment.BEFORE_ANSWER);
+    Barrier hold = fixture.slack.hold("conversations.create", Moment.AFTER_EFFECT);
     assertThatThrownBy(() -> open(INCIDENT))
         .hasMessageContaining("no answer to conversations.create");
     hold.release();

@@ -10,6 +10,8 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Moment;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,10 +119,7 @@ class SlackFaultsIT {
     try (SlackFixture fixture = new SlackFixture(Duration.ofMinutes(1));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var known = fixture.announce(Views.running(Instant.now(), "ill"), new TreeMap<>());
-      List<Holds.Hold> holds =
-          IntStream.range(0, 30)
-              .mapToObj(_ -> fixture.slack.hold("chat.update", SlackMoment.BEFORE_EFFECT))
-              .toList();
+      Barrier hold = fixture.slack.hold("chat.update", Moment.BEFORE_EFFECT);
       var runs =
           IntStream.range(0, 30)
               .mapToObj(
@@ -134,7 +133,7 @@ class SlackFaultsIT {
       boolean freed =
           Await.until(
               Duration.ofSeconds(30), () -> runs.stream().filter(Future::isDone).count() == 14);
-      holds.forEach(Holds.Hold::release);
+      hold.release();
       assertThat(freed).isTrue();
     }
   }
