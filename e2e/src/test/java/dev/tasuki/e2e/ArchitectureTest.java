@@ -73,6 +73,7 @@ final class ArchitectureTest {
   };
   private static final String[] WORKFLOWS = {
     "dev.tasuki.breaker..",
+    "dev.tasuki.handler..",
     "dev.tasuki.history..",
     "dev.tasuki.interpreter..",
     "dev.tasuki.lock..",

@@ -1,5 +1,9 @@
 package dev.tasuki.breaker;
 
+import static dev.tasuki.handler.InWorkflow.allowed;
+import static dev.tasuki.handler.InWorkflow.now;
+import static dev.tasuki.handler.InWorkflow.refusal;
+
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.BreakerNotice;
 import dev.tasuki.attempt.BreakerTold;
@@ -7,7 +11,6 @@ import dev.tasuki.breaker.BreakerState.Closed;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.BreakerRecord;
 import dev.tasuki.record.Signed;
@@ -20,7 +23,6 @@ import dev.tasuki.storm.StormBoard.Ruled;
 import dev.tasuki.storm.StormRulings;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.failure.ActivityFailure;
-import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.Workflow;
@@ -112,10 +114,6 @@ public final class BreakersOfTarget implements BreakerWorkflow {
         && Workflow.isEveryHandlerFinished();
   }
 
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
-  }
-
   private void tell(Breaker breaker) {
     try {
       var _ =
@@ -145,10 +143,9 @@ public final class BreakersOfTarget implements BreakerWorkflow {
   public void checkAsk(StormAsks asks) {
     if (!asks.target().equals(board.target()) || asks.asks().size() > MOST_ASKS) {
       throw refusal(
-          new RunbookException(
-              RunbookError.USAGE_WRONG,
-              "%d alerts about \"%s\" are no question for the breakers of \"%s\""
-                  .formatted(asks.asks().size(), asks.target(), board.target())));
+          RunbookError.USAGE_WRONG,
+          "%d alerts about \"%s\" are no question for the breakers of \"%s\""
+              .formatted(asks.asks().size(), asks.target(), board.target()));
     }
   }
 
@@ -179,14 +176,13 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   @Override
   public void checkClose(Signed<BreakerRecord> signed) {
-    try {
-      BreakerRecord order = verifier.verify(signed);
-      if (said(order).isEmpty()) {
-        board.check(order, now());
-      }
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
+    allowed(
+        () -> {
+          BreakerRecord order = verifier.verify(signed);
+          if (said(order).isEmpty()) {
+            board.check(order, now());
+          }
+        });
   }
 
   @Override
@@ -196,12 +192,8 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
-    try {
-      // Another order may have counted since the validator looked.
-      board.check(order, now());
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
+    // Another order may have counted since the validator looked.
+    allowed(() -> board.check(order, now()));
     board = board.closed(order.runbook());
     untold.removeIf(breaker -> breaker.runbook().equals(order.runbook()));
     String message =
@@ -222,12 +214,6 @@ public final class BreakersOfTarget implements BreakerWorkflow {
                 one.clickId().equals(order.clickId()) && one.person().equals(order.person().name()))
         .map(Closed::message)
         .findFirst();
-  }
-
-  /** Only the message of a validator's failure reaches the caller, so the code stands in it. */
-  private static ApplicationFailure refusal(RunbookException e) {
-    return ApplicationFailure.newNonRetryableFailure(
-        e.error().id() + ": " + e.getMessage(), e.error().id());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.tasuki.lock;
 
+import static dev.tasuki.handler.InWorkflow.now;
+
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.message.Messages;
@@ -102,10 +104,6 @@ public final class FairLock implements LockWorkflow {
   private static boolean longEnough() {
     return Workflow.getInfo().isContinueAsNewSuggested()
         || Workflow.getInfo().getHistoryLength() > LONGEST_HISTORY;
-  }
-
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 
   // Who asks, gives back, or is gone.

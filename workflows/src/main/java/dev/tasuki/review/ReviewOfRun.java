@@ -1,5 +1,7 @@
 package dev.tasuki.review;
 
+import static dev.tasuki.handler.InWorkflow.allowed;
+
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
@@ -16,7 +18,6 @@ import dev.tasuki.signature.Verifier;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
 import io.temporal.failure.ActivityFailure;
-import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.Workflow;
@@ -139,12 +140,7 @@ public final class ReviewOfRun implements ReviewWorkflow {
 
   @Override
   public void checkReview(Signed<ReviewRecord> signed) {
-    try {
-      check(verifier.verify(signed));
-    } catch (RunbookException e) {
-      throw ApplicationFailure.newNonRetryableFailure(
-          e.error().id() + ": " + e.getMessage(), e.error().id());
-    }
+    allowed(() -> check(verifier.verify(signed)));
   }
 
   private void check(ReviewRecord review) {

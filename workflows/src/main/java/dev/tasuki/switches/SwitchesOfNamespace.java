@@ -1,10 +1,12 @@
 package dev.tasuki.switches;
 
+import static dev.tasuki.handler.InWorkflow.allowed;
+import static dev.tasuki.handler.InWorkflow.now;
+
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.attempt.SwitchWait;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.FreezeRecord;
 import dev.tasuki.record.Person;
@@ -23,7 +25,6 @@ import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -70,10 +71,6 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
         arguments ->
             new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier, messages),
         WorkflowImplementationOptions.getDefaultInstance());
-  }
-
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 
   @Override
@@ -139,20 +136,13 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   @Override
   public void checkTurn(Signed<SwitchRecord> signed) {
-    try {
-      SwitchRecord order = verifier.verify(signed);
-      if (told(order.clickId(), order.person()).isEmpty()) {
-        board.check(order);
-      }
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
-  }
-
-  /** Only the message of a validator's failure reaches the caller, so the code stands in it. */
-  private static ApplicationFailure refusal(RunbookException e) {
-    return ApplicationFailure.newNonRetryableFailure(
-        e.error().id() + ": " + e.getMessage(), e.error().id());
+    allowed(
+        () -> {
+          SwitchRecord order = verifier.verify(signed);
+          if (told(order.clickId(), order.person()).isEmpty()) {
+            board.check(order);
+          }
+        });
   }
 
   @Override
@@ -162,12 +152,8 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
-    try {
-      // Another order may have counted since the validator looked.
-      board.check(order);
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
+    // Another order may have counted since the validator looked.
+    allowed(() -> board.check(order));
     board = board.with(signed);
     Optional<Pause> still = board.pause(order.scope(), order.name());
     if (still.isEmpty()) {
@@ -196,14 +182,13 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   @Override
   public void checkFreeze(Signed<FreezeRecord> signed) {
-    try {
-      FreezeRecord order = verifier.verify(signed);
-      if (told(order.clickId(), order.person()).isEmpty()) {
-        board.check(order, now());
-      }
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
+    allowed(
+        () -> {
+          FreezeRecord order = verifier.verify(signed);
+          if (told(order.clickId(), order.person()).isEmpty()) {
+            board.check(order, now());
+          }
+        });
   }
 
   @Override
@@ -213,11 +198,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
-    try {
-      board.check(order, now());
-    } catch (RunbookException e) {
-      throw refusal(e);
-    }
+    allowed(() -> board.check(order, now()));
     board = board.withFreeze(signed, now());
     if (!order.declared()) {
       liftedAt = board.revision();

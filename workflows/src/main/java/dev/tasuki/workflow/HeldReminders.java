@@ -1,5 +1,7 @@
 package dev.tasuki.workflow;
 
+import static dev.tasuki.handler.InWorkflow.now;
+
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.run.Reminders;
@@ -65,9 +67,5 @@ final class HeldReminders {
 
   private static boolean kept() {
     return Workflow.getVersion(CHANGE, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION;
-  }
-
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 }

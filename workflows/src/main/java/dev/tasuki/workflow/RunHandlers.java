@@ -1,5 +1,8 @@
 package dev.tasuki.workflow;
 
+import static dev.tasuki.handler.InWorkflow.allowed;
+import static dev.tasuki.handler.InWorkflow.now;
+
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.attempt.LockNews;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -17,8 +20,6 @@ import dev.tasuki.record.Signed;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.TakeRecord;
 import dev.tasuki.run.RunView;
-import io.temporal.failure.ApplicationFailure;
-import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,10 +66,6 @@ final class RunHandlers implements RunOperations {
     this.noted = noted;
     this.inbox = inbox;
     this.heard = heard;
-  }
-
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 
   @Override
@@ -210,15 +207,5 @@ final class RunHandlers implements RunOperations {
   @Override
   public RunView view() {
     return noted.apply(lines.over(run.get().view()));
-  }
-
-  private static void allowed(Runnable check) {
-    try {
-      check.run();
-    } catch (RunbookException e) {
-      // Only the message of a validator's failure reaches the caller, so the code stands in it.
-      throw ApplicationFailure.newNonRetryableFailure(
-          e.error().id() + ": " + e.getMessage(), e.error().id());
-    }
   }
 }

@@ -1,5 +1,8 @@
 package dev.tasuki.workflow;
 
+import static dev.tasuki.handler.InWorkflow.now;
+import static dev.tasuki.handler.InWorkflow.refusal;
+
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.definition.Expression;
@@ -29,7 +32,6 @@ import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -139,10 +141,6 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         new Bindings(new TreeMap<>()));
   }
 
-  private static Instant now() {
-    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
-  }
-
   /**
    * Runs to the end. Only a refused start and the outcome {@code failed} fail the workflow; one
    * that was cancelled in Temporal closes as cancelled there, whatever is returned; a mistake of
@@ -151,9 +149,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   @Override
   public Object execute(EncodedValues arguments) {
     switch (started) {
-      case Started.Refused refused ->
-          throw ApplicationFailure.newNonRetryableFailure(
-              refused.code().id() + ": " + refused.why(), refused.code().id());
+      case Started.Refused refused -> throw refusal(refused.code(), refused.why());
       case Started.Fine fine -> {
         signatures.requireStart(fine.input().start());
         journal.began(fine.input());
@@ -401,9 +397,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private Interpreter interpreter() {
     return switch (started) {
       case Started.Fine fine -> fine.interpreter();
-      case Started.Refused refused ->
-          throw ApplicationFailure.newNonRetryableFailure(
-              refused.code().id() + ": " + refused.why(), refused.code().id());
+      case Started.Refused refused -> throw refusal(refused.code(), refused.why());
     };
   }
 }

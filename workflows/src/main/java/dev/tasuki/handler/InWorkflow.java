@@ -1,0 +1,31 @@
+package dev.tasuki.handler;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.Workflow;
+import java.time.Instant;
+
+/** The time and the refusals of workflow code. */
+public final class InWorkflow {
+  private InWorkflow() {}
+
+  /** The same in every replay. */
+  public static Instant now() {
+    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
+  }
+
+  /** Only the message of a validator's failure reaches the caller, so the code stands in it. */
+  public static ApplicationFailure refusal(RunbookError code, String why) {
+    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id());
+  }
+
+  /** Runs a check, and fails the update where it refuses. */
+  public static void allowed(Runnable check) {
+    try {
+      check.run();
+    } catch (RunbookException e) {
+      throw refusal(e.error(), String.valueOf(e.getMessage()));
+    }
+  }
+}
