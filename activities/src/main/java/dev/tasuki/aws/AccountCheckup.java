@@ -5,7 +5,6 @@ import dev.tasuki.aws.call.AwsError;
 import dev.tasuki.aws.call.NoAwsAnswer;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.configuration.AccountRole;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.iam.IdentityRights;
@@ -41,11 +40,6 @@ public final class AccountCheckup implements Checkup {
   @Override
   public String part() {
     return "accounts." + account.name();
-  }
-
-  @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
   }
 
   @Override

@@ -30,11 +30,6 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
   }
 
   @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
-  }
-
-  @Override
   public List<Diagnosis> look() {
     try {
       SystemClient client = apis.systems().client(system);

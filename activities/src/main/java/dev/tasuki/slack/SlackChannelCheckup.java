@@ -36,11 +36,6 @@ public final class SlackChannelCheckup implements Checkup {
   }
 
   @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
-  }
-
-  @Override
   public List<Diagnosis> look() {
     Set<String> scopes;
     try {

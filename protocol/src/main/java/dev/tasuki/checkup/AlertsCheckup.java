@@ -1,6 +1,5 @@
 package dev.tasuki.checkup;
 
-import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
@@ -31,11 +30,6 @@ public final class AlertsCheckup implements Checkup {
   @Override
   public String part() {
     return "alerts." + integration.name();
-  }
-
-  @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
   }
 
   @Override

@@ -9,7 +9,9 @@ public interface Checkup {
   String part();
 
   /** How bad it is when this part cannot be looked at. */
-  Condition unseen();
+  default Condition unseen() {
+    return Condition.DEGRADED;
+  }
 
   /**
    * What it finds.

@@ -1,7 +1,6 @@
 package dev.tasuki.checkup;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
@@ -30,11 +29,6 @@ public final class PolicyCheckup implements Checkup {
   @Override
   public String part() {
     return "policy";
-  }
-
-  @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
   }
 
   @Override

@@ -21,11 +21,6 @@ final class CheckupsTest {
 
   private record Given(String part, Supplier<List<Diagnosis>> finds) implements Checkup {
     @Override
-    public Condition unseen() {
-      return Condition.DEGRADED;
-    }
-
-    @Override
     public List<Diagnosis> look() {
       return finds.get();
     }

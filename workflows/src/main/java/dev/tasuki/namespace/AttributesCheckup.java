@@ -2,7 +2,6 @@ package dev.tasuki.namespace;
 
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunAttribute;
 import io.grpc.StatusRuntimeException;
@@ -23,11 +22,6 @@ public final class AttributesCheckup implements Checkup {
   @Override
   public String part() {
     return TemporalCheckup.NAMESPACE;
-  }
-
-  @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
   }
 
   @Override

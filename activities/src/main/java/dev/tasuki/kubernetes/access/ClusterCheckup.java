@@ -5,7 +5,6 @@ import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.kubernetes.access.NeededRights.Right;
 import dev.tasuki.message.Messages;
@@ -68,11 +67,6 @@ public final class ClusterCheckup implements Checkup {
   @Override
   public String part() {
     return "clusters." + cluster.name();
-  }
-
-  @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
   }
 
   @Override

@@ -63,11 +63,6 @@ public final class JournalCheckup implements Checkup {
   }
 
   @Override
-  public Diagnosis.Condition unseen() {
-    return Diagnosis.Condition.DEGRADED;
-  }
-
-  @Override
   public List<Diagnosis> look() {
     return List.of(
         trouble

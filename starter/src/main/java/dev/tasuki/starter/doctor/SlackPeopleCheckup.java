@@ -55,11 +55,6 @@ final class SlackPeopleCheckup implements Checkup {
   }
 
   @Override
-  public Condition unseen() {
-    return Condition.DEGRADED;
-  }
-
-  @Override
   public List<Diagnosis> look() {
     List<Diagnosis> found = new ArrayList<>();
     for (SecretReference secret : settings.signingSecrets()) {
