@@ -52,9 +52,7 @@ final class DepartureTest {
   }
 
   private static void assertRefused(RunbookError error, ThrowingCallable call) {
-    assertThatThrownBy(call)
-        .isInstanceOfSatisfying(RunbookException.class, e -> assertThat(e.error()).isEqualTo(error))
-        .hasMessageContaining("the store is away");
+    RefusedCalls.assertRefused(error, call).hasMessageContaining("the store is away");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activity.Calls;
@@ -12,7 +12,6 @@ import dev.tasuki.certificate.Requests;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -173,13 +172,10 @@ class DecideCsrHandTest {
   }
 
   private static void refused(Runnable act, String why) {
-    assertThatThrownBy(act::run)
+    assertRefused(RunbookError.TARGET_INVALID, act::run)
         .hasMessageContaining("CertificateSigningRequest \"csr-1\" is not to be approved: ")
         .hasMessageContaining(why)
-        .hasMessageEndingWith("; nothing was decided")
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            thrown -> assertThat(thrown.error()).isEqualTo(RunbookError.TARGET_INVALID));
+        .hasMessageEndingWith("; nothing was decided");
   }
 
   @Test

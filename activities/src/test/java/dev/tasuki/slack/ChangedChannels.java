@@ -4,15 +4,12 @@ import static dev.tasuki.activity.ChangedTarget.askedAgain;
 import static dev.tasuki.activity.ChangedTarget.runs;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.activity.ChangedTarget;
 import dev.tasuki.activity.ChangedTarget.Scene;
 import dev.tasuki.activity.ChangedTarget.Then;
 import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +50,7 @@ public final class ChangedChannels {
 
   /** A Slack that takes messages and counts them. */
   private static final class SlackScene implements Scene {
-    private final HttpServer server;
+    private final LoopbackServer server;
     private final SlackApi api;
     private final String named;
     private final Consumer<SlackScene> changing;
@@ -61,17 +58,11 @@ public final class ChangedChannels {
     private volatile boolean posted;
     private final AtomicLong changes = new AtomicLong();
 
-    SlackScene(String named, Consumer<SlackScene> changing) throws IOException {
+    SlackScene(String named, Consumer<SlackScene> changing) {
       this.named = named;
       this.changing = changing;
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-      server.createContext("/api/", this::serve);
-      server.start();
-      api =
-          new SlackApi(
-              "http://127.0.0.1:" + server.getAddress().getPort() + "/api/",
-              () -> "xoxb-test",
-              Duration.ofSeconds(5));
+      server = new LoopbackServer(this::serve);
+      api = new SlackApi(server.url() + "/api/", () -> "xoxb-test", Duration.ofSeconds(5));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -83,11 +74,7 @@ public final class ChangedChannels {
       } else {
         changes.incrementAndGet();
       }
-      byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(200, bytes.length);
-      exchange.getResponseBody().write(bytes);
-      exchange.close();
+      LoopbackServer.answer(exchange, 200, "application/json", answer);
     }
 
     @Override
@@ -116,7 +103,7 @@ public final class ChangedChannels {
     @Override
     public void close() {
       api.close();
-      server.stop(0);
+      server.close();
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
@@ -118,7 +119,7 @@ final class Forgery implements RunHistories {
   /** {@code act}, and in it a step for each action, named by its last word. */
   private static Step group(String... actions) {
     return new Step.Group(
-        new Step.Head("act", true, Optional.empty(), Optional.empty(), OnFailure.HOLD),
+        Step.Head.of("act", OnFailure.HOLD),
         Arrays.stream(actions).map(Forgery::step).toList(),
         Cover.NONE,
         Optional.empty(),
@@ -127,19 +128,11 @@ final class Forgery implements RunHistories {
 
   private static Step step(String action) {
     String id = action.replace("kubernetes.", "").replace("-node", "");
-    return new Step.Action(
-        new Step.Head(id, true, Optional.empty(), Optional.empty(), OnFailure.HOLD),
-        action,
-        new TreeMap<>(
-            Map.of("node", "${params.node}", "timeout", "${params.timeout}", "grace", "60s")),
-        Optional.empty(),
-        new TreeMap<>(),
-        Optional.empty(),
-        Cover.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(Step.Head.of(id, OnFailure.HOLD), action)
+        .with(
+            new TreeMap<>(
+                Map.of("node", "${params.node}", "timeout", "${params.timeout}", "grace", "60s")))
+        .build();
   }
 
   static StartRecord start(String run, PinnedRunbook runbook, Mode mode) {

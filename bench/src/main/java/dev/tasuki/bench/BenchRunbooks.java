@@ -121,7 +121,7 @@ final class BenchRunbooks {
   }
 
   private static Step.Head head(String name) {
-    return new Step.Head(name, true, Optional.empty(), Optional.empty(), OnFailure.HOLD);
+    return Step.Head.of(name, OnFailure.HOLD);
   }
 
   private static PinnedRunbook pinned(List<Step> steps, SortedMap<String, ActionFacts> actions) {

@@ -6,22 +6,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ComparisonTest {
-  private static Stage stage;
+  @AutoClose private static Stage stage;
 
   @BeforeAll
   static void begin() {
     stage = new Stage();
-  }
-
-  @AfterAll
-  static void end() {
-    stage.close();
   }
 
   @Test

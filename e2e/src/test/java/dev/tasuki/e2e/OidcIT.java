@@ -28,7 +28,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,16 +53,11 @@ final class OidcIT {
             modes: []
       """;
 
-  private final PlayedIssuer issuer = new PlayedIssuer();
+  @AutoClose private final PlayedIssuer issuer = new PlayedIssuer();
   private final Path file;
 
   OidcIT(@TempDir Path folder) {
     file = folder.resolve("tasuki.yml");
-  }
-
-  @AfterEach
-  void stop() {
-    issuer.close();
   }
 
   private record Starter(OidcLogins logins, Identities identities) {

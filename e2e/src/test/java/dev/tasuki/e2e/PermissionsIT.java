@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +39,7 @@ final class PermissionsIT {
 
   @TempDir private static Path folder;
 
-  private static Sandbox sandbox;
+  @AutoClose private static Sandbox sandbox;
   private static RealCluster cluster;
   private static ClusterRoles least;
 
@@ -63,13 +63,6 @@ final class PermissionsIT {
                 // The trouble node-karpenter shows those of the other way.
                 .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
                 .toList());
-  }
-
-  @AfterAll
-  static void stop() {
-    if (sandbox != null) {
-      sandbox.close();
-    }
   }
 
   private static long running() {

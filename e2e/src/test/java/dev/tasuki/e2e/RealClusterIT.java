@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,7 +35,7 @@ final class RealClusterIT {
 
   @TempDir private static Path folder;
 
-  private static Sandbox sandbox;
+  @AutoClose private static Sandbox sandbox;
   private static RealCluster cluster;
 
   @BeforeAll
@@ -45,13 +45,6 @@ final class RealClusterIT {
             SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("real"))
                 .on(SandboxOptions.Cluster.REAL));
     cluster = (RealCluster) sandbox.kubernetes();
-  }
-
-  @AfterAll
-  static void stop() {
-    if (sandbox != null) {
-      sandbox.close();
-    }
   }
 
   private static boolean cordons(KubernetesRequest request) {

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -54,7 +54,7 @@ final class UnattendedIT {
   private static final Duration JITTER = Duration.ofMinutes(5);
 
   private final Path folder;
-  private final UnattendedSandbox here;
+  @AutoClose private final UnattendedSandbox here;
   private final Sandbox sandbox;
   private final DemoPerson taro;
   private final DemoPerson jiro;
@@ -73,11 +73,6 @@ final class UnattendedIT {
   void start() {
     sandbox.startApplications();
     here.awaitKept();
-  }
-
-  @AfterAll
-  void stop() {
-    here.close();
   }
 
   private static Map<String, Object> look(String key, Object value) {

@@ -110,7 +110,12 @@ public sealed interface Step {
       boolean named,
       Optional<Template> title,
       Optional<Expression> when,
-      OnFailure onFailure) {}
+      OnFailure onFailure) {
+    /** Of a step that has an id, and neither title nor condition. */
+    public static Head of(String id, OnFailure onFailure) {
+      return new Head(id, true, Optional.empty(), Optional.empty(), onFailure);
+    }
+  }
 
   /** A step without children. */
   sealed interface Leaf extends Step {}

@@ -21,7 +21,7 @@ final class OutlineSteps {
   private OutlineSteps() {}
 
   private static Step.Head head(String name) {
-    return new Step.Head(name, true, Optional.empty(), Optional.empty(), OnFailure.HOLD);
+    return Step.Head.of(name, OnFailure.HOLD);
   }
 
   private static Cover lastly(List<Step> steps) {
@@ -55,10 +55,7 @@ final class OutlineSteps {
   }
 
   static Step carriesOn(String name) {
-    return action(
-        new Step.Head(name, true, Optional.empty(), Optional.empty(), OnFailure.CONTINUE),
-        Cover.NONE,
-        Optional.empty());
+    return action(Step.Head.of(name, OnFailure.CONTINUE), Cover.NONE, Optional.empty());
   }
 
   static Step deniable(String name) {

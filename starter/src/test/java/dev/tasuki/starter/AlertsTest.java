@@ -19,21 +19,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 final class AlertsTest {
-  private static StarterFixture starter;
+  @AutoClose private static StarterFixture starter;
 
   @BeforeAll
   static void start() {
     starter = StarterFixture.withWorker();
-  }
-
-  @AfterAll
-  static void stop() {
-    starter.close();
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
@@ -23,16 +23,11 @@ final class ApiTest {
   private static final String START =
       "{\"runbook\":\"node-replace\",\"target\":\"prod-a\",\"parameters\":{\"node\":\"n1\"}}";
 
-  private static StarterFixture starter;
+  @AutoClose private static StarterFixture starter;
 
   @BeforeAll
   static void start() {
     starter = StarterFixture.withWorker();
-  }
-
-  @AfterAll
-  static void stop() {
-    starter.close();
   }
 
   @Test

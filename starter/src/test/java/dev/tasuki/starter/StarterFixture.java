@@ -266,11 +266,7 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static JsonNode json(HttpResponse<String> response) {
-    try {
-      return Json.mapper().readTree(response.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.read(response.body(), JsonNode.class);
   }
 
   static int freePort() {

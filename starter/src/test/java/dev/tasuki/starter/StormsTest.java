@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What alerts may start, and what they only propose. */
@@ -34,12 +34,7 @@ final class StormsTest {
   private static final String CLOSE =
       "{\"runbook\":\"node-replace\",\"target\":\"prod-a\",\"reason\":\"mended\"}";
 
-  private final StarterFixture starter = StarterFixture.withWorker(THREE);
-
-  @AfterEach
-  void stop() {
-    starter.close();
-  }
+  @AutoClose private final StarterFixture starter = StarterFixture.withWorker(THREE);
 
   private static String alert(String node) {
     return AlertPost.firing("KubeNodeNotReady", "prod-a", node).body();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.switches.SwitchesWorkflow;
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class SwitchesApiTest {
@@ -19,12 +19,7 @@ final class SwitchesApiTest {
   private static final String RESUME_A = "{\"action\":\"resume\",\"target\":\"prod-a\"}";
   private static final String RESUME_ALL = "{\"action\":\"resume\",\"everything\":true}";
 
-  private final StarterFixture starter = StarterFixture.withWorker();
-
-  @AfterEach
-  void stop() {
-    starter.close();
-  }
+  @AutoClose private final StarterFixture starter = StarterFixture.withWorker();
 
   private HttpResponse<String> turn(String token, String body) {
     return starter.post("/api/v1/switches", token, body);

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class SwitchWatchTest {
@@ -56,6 +56,8 @@ final class SwitchWatchTest {
   private int reads;
   private long nanos;
   private int orders;
+
+  @AutoClose
   private final SwitchWatch watch =
       new SwitchWatch(
           this::read,
@@ -63,11 +65,6 @@ final class SwitchWatchTest {
           new FreezeCalendar(List.of(FREEZE), KEYS.verifier(), () -> clock),
           name -> Optional.of(PROD).filter(place -> place.name().equals(name)),
           () -> ++nanos);
-
-  @AfterEach
-  void close() {
-    watch.close();
-  }
 
   private Switchboard read() {
     reads++;

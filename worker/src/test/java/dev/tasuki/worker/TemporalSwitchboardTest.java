@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 final class TemporalSwitchboardTest {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
 
+  @AutoClose
   private final TestWorkflowEnvironment temporal =
       TestWorkflowEnvironment.newInstance(
           TestEnvironmentOptions.newBuilder()
@@ -44,17 +45,13 @@ final class TemporalSwitchboardTest {
                       .setDataConverter(TasukiData.converter())
                       .build())
               .build());
+
   private final TemporalSwitchboard source = new TemporalSwitchboard(temporal.getWorkflowClient());
 
   @BeforeEach
   void work() {
     SwitchesOfNamespace.register(temporal.newWorker("tasuki"), KEYS.verifier(), Locale.ENGLISH);
     temporal.start();
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private WorkflowStub switches() {

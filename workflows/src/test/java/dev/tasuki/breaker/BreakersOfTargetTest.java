@@ -38,7 +38,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,7 +51,7 @@ final class BreakersOfTargetTest {
   private static final StormLimits LIMITS =
       new StormLimits(3, Duration.ofHours(1), 2, Duration.ofMinutes(10));
 
-  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private final Channel channel = new Channel();
 
   /** What people are told. */
@@ -78,11 +78,6 @@ final class BreakersOfTargetTest {
     BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
     worker.registerActivitiesImplementations(channel);
     temporal.start();
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private WorkflowStub stub() {

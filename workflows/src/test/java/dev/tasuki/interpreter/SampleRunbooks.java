@@ -166,12 +166,7 @@ public final class SampleRunbooks {
   }
 
   public static Step.Group group(String id, Step... steps) {
-    return made(
-        head(id, OnFailure.HOLD),
-        List.of(steps),
-        Optional.empty(),
-        Optional.empty(),
-        OnTimeout.HOLD);
+    return SampleSteps.group(id, Cover.NONE, steps);
   }
 
   public static Step.Group gatedGroup(String id, Step... steps) {
@@ -179,17 +174,16 @@ public final class SampleRunbooks {
   }
 
   public static Step.Group gatedGroup(String id, OnDenied denied, Step... steps) {
-    return made(
-        head(id, OnFailure.HOLD),
-        List.of(steps),
-        Optional.of(gate(denied)),
-        Optional.empty(),
-        OnTimeout.HOLD);
+    return SampleSteps.group(id, Cover.of(Optional.of(gate(denied))), steps);
   }
 
   public static Step.Group within(Step.Group group, String timeout, OnTimeout late) {
-    return made(
-        group.head(), group.steps(), group.gate(), Optional.of(new Template(timeout)), late);
+    return new Step.Group(
+        group.head(),
+        group.steps(),
+        Cover.of(group.gate()),
+        Optional.of(new Template(timeout)),
+        late);
   }
 
   public static Step.Assert check(String id, String condition, OnFailure then) {
@@ -207,15 +201,6 @@ public final class SampleRunbooks {
   }
 
   public static Step.Head head(String id, OnFailure then) {
-    return new Step.Head(id, true, Optional.empty(), Optional.empty(), then);
-  }
-
-  private static Step.Group made(
-      Step.Head head,
-      List<Step> steps,
-      Optional<Gate> gate,
-      Optional<Template> timeout,
-      OnTimeout late) {
-    return new Step.Group(head, steps, Cover.of(gate), timeout, late);
+    return Step.Head.of(id, then);
   }
 }

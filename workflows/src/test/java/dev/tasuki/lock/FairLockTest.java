@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ final class FairLockTest {
   private static final Duration SETTLE = Duration.ofMinutes(5);
   private static final Instant ASKED = Instant.parse("2026-11-22T09:00:00Z");
 
-  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
 
   @BeforeEach
   void work() {
@@ -43,11 +43,6 @@ final class FairLockTest {
     worker.registerWorkflowImplementationTypes(Asker.Listening.class);
     worker.registerActivitiesImplementations(new TestWatch());
     temporal.start();
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private WorkflowStub stub(String type, String id) {

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ final class RememberingTest {
           "the alert has no label \"node\"",
           "/runbook start node-replace");
 
-  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private final Channel channel = new Channel();
 
   /** What people are told. */
@@ -61,11 +61,6 @@ final class RememberingTest {
     worker.registerWorkflowImplementationTypes(Remembering.class);
     worker.registerActivitiesImplementations(channel);
     temporal.start();
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private WorkflowStub alert() {

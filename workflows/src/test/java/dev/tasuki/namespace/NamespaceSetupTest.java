@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,16 +22,11 @@ final class NamespaceSetupTest {
   private static final String TAGS = RunAttribute.TAGS.word();
 
   private final List<String> told = new ArrayList<>();
-  private ScriptedTemporal temporal;
+  @AutoClose private ScriptedTemporal temporal;
 
   @BeforeEach
   void start() throws IOException {
     temporal = new ScriptedTemporal();
-  }
-
-  @AfterEach
-  void stop() {
-    temporal.close();
   }
 
   private boolean setUp(String namespace) {

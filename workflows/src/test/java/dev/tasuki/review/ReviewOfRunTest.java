@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ final class ReviewOfRunTest {
   private static final Person JIRO = new Person("jiro", List.of("@sre"));
 
   private final List<PageRequest> paged = new CopyOnWriteArrayList<>();
-  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private WorkflowStub review = temporal.getWorkflowClient().newUntypedWorkflowStub("none");
 
   @BeforeEach
@@ -91,11 +91,6 @@ final class ReviewOfRunTest {
               assertThat(page.summary()).startsWith("Not reviewed yet");
               assertThat(page.groups()).containsExactly("@chiefs", "@bosses");
             });
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private final class Pager implements DynamicActivity {

@@ -27,7 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +39,7 @@ final class SwitchesOfNamespaceTest {
   private static final Person KEN = new Person("ken", List.of("@sre"));
   private static final Person CHIE = new Person("chie", List.of("@sre"));
 
-  private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private WorkflowStub switches = stub("none", "none");
   private int clicks;
 
@@ -85,11 +85,6 @@ final class SwitchesOfNamespaceTest {
     temporal.start();
     switches = stub(SwitchesWorkflow.TYPE, SwitchesWorkflow.ID);
     switches.start(SwitchesState.first());
-  }
-
-  @AfterEach
-  void close() {
-    temporal.close();
   }
 
   private WorkflowStub stub(String type, String id) {

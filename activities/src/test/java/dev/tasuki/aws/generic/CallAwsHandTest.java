@@ -1,5 +1,6 @@
 package dev.tasuki.aws.generic;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,6 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -64,12 +64,6 @@ class CallAwsHandTest {
         .replace('"', '\'');
   }
 
-  private static void assertFails(RunbookError error, Runnable acting) {
-    assertThatThrownBy(acting::run)
-        .isInstanceOfSatisfying(
-            RunbookException.class, e -> assertThat(e.error()).isEqualTo(error));
-  }
-
   /** The attempt after one that fails. */
   private Attempt after(Input input, ActionCall call) {
     RecordingAttempt failed = new RecordingAttempt(call);
@@ -95,7 +89,7 @@ class CallAwsHandTest {
 
   @Test
   void secretsAreRemovedFromAnswersAndOperationsThatGiveThemAreRefused() {
-    assertFails(
+    assertRefused(
         RunbookError.INPUT_INVALID,
         () -> act(input("secretsmanager", "GetSecretValue", Map.of("secretId", "a"))));
     assertThat(aws.asked()).isEmpty();
@@ -121,7 +115,7 @@ class CallAwsHandTest {
                 "PutSecretValue",
                 Map.of("secretId", "a", "secretString", "secret:env/" + name));
     aws.then(200, "{}").then(200, "{}").thenError(400, "InvalidParameterException", "hush is bad");
-    assertFails(RunbookError.SECRET_UNRESOLVED, () -> act(put.apply("OTHER")));
+    assertRefused(RunbookError.SECRET_UNRESOLVED, () -> act(put.apply("OTHER")));
     assertThatThrownBy(() -> act(put.apply("LISTED"))).hasMessage("*** is bad");
     assertThat(aws.asked()).hasSize(3).last().asString().contains("\"hush\"");
   }
@@ -135,7 +129,7 @@ class CallAwsHandTest {
     for (Object facts : List.of(look.facts(), Map.of("account", "bank", "table", "second"))) {
       RecordingAttempt approved =
           new RecordingAttempt(Calls.approved(call(DELETE), Json.tree(facts)));
-      assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, approved));
+      assertRefused(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, approved));
       assertThat(approved.fences()).isZero();
     }
   }
@@ -148,7 +142,7 @@ class CallAwsHandTest {
     Attempt second = after(DELETE, approved);
     assertThat(hand.act(DELETE, second).changed()).isTrue();
     aws.then(200, table("made anew", 0));
-    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, second));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> hand.act(DELETE, second));
 
     aws.then(200, table("first", 0))
         .thenError(400, "ThrottlingException", "")
@@ -165,14 +159,14 @@ class CallAwsHandTest {
             call(update),
             Json.tree(Map.of("account", "shop", "version", "1.33", "status", "ACTIVE")));
     aws.then(200, cluster.formatted("1.33", "UPDATING"));
-    assertFails(
+    assertRefused(
         RunbookError.APPROVAL_STALE, () -> hand.act(update, new RecordingAttempt(approved)));
 
     aws.then(200, cluster.formatted("1.33", "ACTIVE")).then(HttpExchange::close);
     Attempt second = after(update, approved);
 
     aws.then(200, cluster.formatted("1.35", "UPDATING"));
-    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
     aws.then(200, cluster.formatted("1.33", "UPDATING")).then(200, "{'update':{'id':'u-1'}}");
     assertThat(hand.act(update, second).output()).asString().contains("u-1");
   }
@@ -195,7 +189,7 @@ class CallAwsHandTest {
                 call(update), Json.tree(Map.of("account", "shop", "minSize", 1, "maxSize", 5))));
 
     aws.then(200, group.formatted(2, 9));
-    assertFails(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> hand.act(update, second));
     aws.then(200, group.formatted(1, 9));
     assertThat(hand.act(update, second).changed()).isTrue();
   }
@@ -224,8 +218,8 @@ class CallAwsHandTest {
     assertThat(hand.act(active, new RecordingAttempt(Calls.diagnosing(call(active)))).output())
         .asString()
         .contains("CREATING");
-    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(active));
-    assertFails(RunbookError.STEP_LATE, () -> act(active));
+    assertRefused(RunbookError.TARGET_TRANSIENT, () -> act(active));
+    assertRefused(RunbookError.STEP_LATE, () -> act(active));
     assertThat(act(active)).contains("ACTIVE");
 
     aws.thenError(404, NOT_FOUND, "");
@@ -243,8 +237,8 @@ class CallAwsHandTest {
     aws.then(200, "<R/>")
         .then(200, all.formatted(one + one.replace("running", "pending")))
         .then(200, all.formatted(one + one));
-    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(running));
-    assertFails(RunbookError.TARGET_TRANSIENT, () -> act(running));
+    assertRefused(RunbookError.TARGET_TRANSIENT, () -> act(running));
+    assertRefused(RunbookError.TARGET_TRANSIENT, () -> act(running));
     assertThat(act(running)).contains("running");
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes.object;
 
+import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activity.Calls;
@@ -10,7 +10,6 @@ import dev.tasuki.catalogue.kubernetes.WaitFor;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -116,9 +115,6 @@ class WaitForHandTest {
   }
 
   private static void failed(Runnable act, RunbookError error, String why) {
-    assertThatThrownBy(act::run)
-        .hasMessageContaining(why)
-        .isInstanceOfSatisfying(
-            RunbookException.class, thrown -> assertThat(thrown.error()).isEqualTo(error));
+    assertRefused(error, act::run).hasMessageContaining(why);
   }
 }

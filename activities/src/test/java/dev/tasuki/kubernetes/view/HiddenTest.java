@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,11 +12,7 @@ final class HiddenTest {
   private static final String VALUE = "s3cr3t-value";
 
   private static JsonNode read(String json) {
-    try {
-      return Json.mapper().readTree(json.replace('\'', '"').replace("VALUE", VALUE));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.read(json.replace('\'', '"').replace("VALUE", VALUE), JsonNode.class);
   }
 
   @ParameterizedTest

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,11 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ObjectDifferencesTest {
   private static JsonNode read(String json) {
-    try {
-      return Json.mapper().readTree(json.replace('\'', '"'));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.read(json.replace('\'', '"'), JsonNode.class);
   }
 
   private static List<String> between(String before, String after) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -66,7 +66,7 @@ final class AwsRunsIT {
       ALL
           ? matrix().stream().filter(plan -> ONLY.matcher(plan.toString()).find()).toList()
           : sample();
-  private AwsRunsSandbox world;
+  @AutoClose private AwsRunsSandbox world;
 
   static List<PlannedAwsRun> sample() {
     return matrix().stream().filter(plan -> SAMPLE.contains(plan.toString())).toList();
@@ -94,11 +94,6 @@ final class AwsRunsIT {
             runbooks,
             Stream.concat(Stream.of(WITH_SECRETS), plans.stream().map(PlannedAwsRun::account))
                 .toList());
-  }
-
-  @AfterAll
-  void close() {
-    world.close();
   }
 
   @Test

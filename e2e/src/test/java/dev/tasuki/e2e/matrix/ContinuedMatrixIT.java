@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +22,7 @@ final class ContinuedMatrixIT {
 
   private static final List<At> MOMENTS = List.of(At.values());
 
-  private static Rig rig;
+  @AutoClose private static Rig rig;
   private static Round round;
 
   @BeforeAll
@@ -30,11 +30,6 @@ final class ContinuedMatrixIT {
     rig = new Rig(LONG);
     round = new Round(rig);
     rig.startWorker("a", rig.temporalPort());
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

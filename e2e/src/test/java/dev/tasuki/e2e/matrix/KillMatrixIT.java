@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +29,7 @@ final class KillMatrixIT {
   private static final List<At> CUT_OFF =
       List.of(At.BEFORE_CALL, At.ON_ITS_WAY, At.AFTER_EFFECT, At.BEFORE_REPORT);
 
-  private static Rig rig;
+  @AutoClose private static Rig rig;
   private static Round round;
 
   @BeforeAll
@@ -37,11 +37,6 @@ final class KillMatrixIT {
     rig = new Rig();
     round = new Round(rig);
     rig.startWorker("a", rig.temporalPort());
-  }
-
-  @AfterAll
-  static void stop() {
-    rig.close();
   }
 
   @Test

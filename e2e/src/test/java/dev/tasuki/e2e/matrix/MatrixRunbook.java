@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.people.DoTask;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.FinishOutcome;
@@ -116,18 +117,7 @@ final class MatrixRunbook {
 
   private static Step action(
       String id, String action, SortedMap<String, Object> with, Optional<Until> until) {
-    return new Step.Action(
-        head(id),
-        action,
-        with,
-        until,
-        new TreeMap<>(),
-        Optional.empty(),
-        Cover.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new ActionBuilder(head(id), action).with(with).until(until).build();
   }
 
   /** Under a gate. */
@@ -198,6 +188,6 @@ final class MatrixRunbook {
   }
 
   static Step.Head head(String name) {
-    return new Step.Head(name, true, Optional.empty(), Optional.empty(), OnFailure.HOLD);
+    return Step.Head.of(name, OnFailure.HOLD);
   }
 }

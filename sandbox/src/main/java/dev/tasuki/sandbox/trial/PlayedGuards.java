@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.definition.Cover;
+import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.OnFailure;
@@ -42,29 +42,13 @@ final class PlayedGuards {
   }
 
   private static GuardDefinition asked(GuardDefinition guard) {
-    Step ask =
-        new Step.Action(
-            head("answer", OnFailure.HOLD),
-            guard.id(),
-            new TreeMap<>(),
-            Optional.empty(),
-            new TreeMap<>(),
-            Optional.empty(),
-            Cover.NONE,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    Step ask = new ActionBuilder(Step.Head.of("answer", OnFailure.HOLD), guard.id()).build();
     Step judge =
         new Step.Assert(
-            head("holds", OnFailure.UNDO),
+            Step.Head.of("holds", OnFailure.UNDO),
             new Expression("steps.answer.holds"),
             new Template("The guard " + guard.id() + " does not hold, says the test."));
     return new GuardDefinition(guard.id(), guard.title(), guard.parameters(), List.of(ask, judge));
-  }
-
-  private static Step.Head head(String name, OnFailure onFailure) {
-    return new Step.Head(name, true, Optional.empty(), Optional.empty(), onFailure);
   }
 
   private static ActionFacts facts(String id) {

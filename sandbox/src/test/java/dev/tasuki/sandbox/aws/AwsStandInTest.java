@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,13 +36,8 @@ class AwsStandInTest {
         - {operation: ec2:DescribeVolumes, page-size: 400, answer: {Volumes: "${resources.volumes}"}}
       """;
 
-  private final AwsStandIn aws = AwsStandIns.alone();
+  @AutoClose private final AwsStandIn aws = AwsStandIns.alone();
   private final StandInCaller caller = new StandInCaller(aws, "AKIATEST");
-
-  @AfterEach
-  void close() {
-    aws.close();
-  }
 
   static String documented(int number) throws IOException {
     String page =

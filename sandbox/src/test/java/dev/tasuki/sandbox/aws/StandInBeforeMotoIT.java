@@ -6,19 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StandInBeforeMotoIT {
-  private final AwsStandIn aws = AwsStandIns.beforeMoto();
+  @AutoClose private final AwsStandIn aws = AwsStandIns.beforeMoto();
   private final StandInCaller caller = new StandInCaller(aws, "AKIATEST");
-
-  @AfterEach
-  void close() {
-    aws.close();
-  }
 
   @Test
   void aVolumeOfMotoIsMadeOnceShowsLateAndIsCreatingAtFirst() throws IOException {

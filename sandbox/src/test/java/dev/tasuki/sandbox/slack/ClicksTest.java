@@ -7,14 +7,14 @@ import dev.tasuki.record.Verdict;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ClicksTest {
-  private final SlackFixture fixture;
+  @AutoClose private final SlackFixture fixture;
 
   ClicksTest() throws IOException {
     fixture = new SlackFixture();
@@ -23,11 +23,6 @@ class ClicksTest {
   @BeforeEach
   void ask() {
     fixture.announce(Views.asking(Instant.now(), "Replace n1?", 1), new TreeMap<>());
-  }
-
-  @AfterEach
-  void close() {
-    fixture.close();
   }
 
   private SlackStandIn.Answer approve(String user) throws InterruptedException {

@@ -12,25 +12,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who gets in, by what Slack says of them at the time of the click. */
 class SlackPeopleIT {
-  private final SlackFixture fixture = new SlackFixture();
+  @AutoClose private final SlackFixture fixture = new SlackFixture();
   private final Gestures alice = fixture.slack.as(SlackFixture.ALICE);
   private final Gestures bob = fixture.slack.as(SlackFixture.BOB);
 
   SlackPeopleIT() throws IOException {
     fixture.service.view = Views.asking(Instant.now(), "Replace n1?", 1);
     fixture.announce(fixture.service.view, new TreeMap<>());
-  }
-
-  @AfterEach
-  void close() {
-    fixture.close();
   }
 
   private void approve(Gestures who, String told) throws InterruptedException {

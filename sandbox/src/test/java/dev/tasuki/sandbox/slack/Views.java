@@ -138,36 +138,9 @@ final class Views {
       String now,
       List<RunView.Held> held,
       List<RunView.Form> forms) {
-    RunView view = view(started, "", state, StepState.HELD, List.of());
-    return new RunView(
-        view.id(),
-        view.firstRunId(),
-        view.runbook(),
-        view.title(),
-        view.definitionDigest(),
-        view.target(),
-        view.requester(),
-        view.mode(),
-        view.reason(),
-        view.parameters(),
-        view.alert(),
-        view.started(),
-        view.ended(),
-        state,
-        view.wrong(),
-        view.changes(),
-        now,
-        view.questions(),
-        held,
-        view.steps(),
-        view.notes(),
-        forms,
-        view.locks(),
-        view.evidence(),
-        view.proposals(),
-        view.outputs(),
-        view.bundle(),
-        List.of());
+    SortedMap<String, Object> json = Json.tree(view(started, "", state, StepState.HELD, List.of()));
+    json.putAll(Map.of("now", now, "held", held, "forms", forms));
+    return Json.convert(json, RunView.class);
   }
 
   /** Two steps: a mild one, then one that terminates an instance. */

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,18 +29,13 @@ final class TrialRunnerTest {
       cases:
       """;
 
-  private static TrialRunner runner = new TrialRunner();
+  @AutoClose private static TrialRunner runner = new TrialRunner();
 
   @TempDir Path folder;
 
   @BeforeAll
   static void begin() {
     runner = new TrialRunner();
-  }
-
-  @AfterAll
-  static void end() {
-    runner.close();
   }
 
   private List<CaseResult> play(String runbook, String test) {

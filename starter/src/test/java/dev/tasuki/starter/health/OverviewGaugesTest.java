@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class OverviewGaugesTest {
@@ -34,16 +34,13 @@ final class OverviewGaugesTest {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private Instant now = NINE;
   private Optional<Overview> seen = Optional.of(BUSY);
+
+  @AutoClose
   private final OverviewGauges gauges = new OverviewGauges(this::see, () -> now, registry);
 
   private Overview see() {
     return seen.orElseThrow(
         () -> new RunbookException(RunbookError.TEMPORAL_UNREACHABLE, "Temporal does not answer"));
-  }
-
-  @AfterEach
-  void close() {
-    gauges.close();
   }
 
   @Test
