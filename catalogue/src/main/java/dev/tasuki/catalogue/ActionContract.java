@@ -26,7 +26,8 @@ import java.util.TreeMap;
  * @param approvalFacts keys of the facts that its look gives and that, changed, make an approval
  *     void
  * @param manual what a person would type; templates over {@code input}, such as {@code kubectl
- *     cordon ${input.node}}; values are quoted for a shell
+ *     cordon ${input.node}}; values are quoted for a shell. A line that begins with a capital
+ *     letter is no command, but says in words what to do
  * @param variants how constant inputs decide what the contract says
  */
 public record ActionContract<I extends Record, O>(

@@ -34,6 +34,13 @@ final class ManualCommands {
   /** An option without a value asks for nothing. */
   private static final Pattern EMPTY = Pattern.compile(" --[a-z-]+[= ]''(?= |$)");
 
+  /**
+   * A line of the catalogue, filled in.
+   *
+   * @param typed whether it is a command; the others say in words what to do
+   */
+  record Line(String text, boolean typed) {}
+
   private final Catalogue catalogue;
   private final Bindings bindings;
 
@@ -49,18 +56,23 @@ final class ManualCommands {
   }
 
   /** Empty where no command line does it. */
-  List<String> of(Step.Action step) {
+  List<Line> of(Step.Action step) {
     return lines(contract(step.action()), step.with());
   }
 
-  private List<String> lines(ActionContract<?, ?> contract, SortedMap<String, Object> with) {
+  private List<Line> lines(ActionContract<?, ?> contract, SortedMap<String, Object> with) {
     SortedMap<String, Object> input = input(contract, with);
     List<String> manual =
         contract.choose(with) instanceof ContractFacts facts ? facts.manual() : contract.manual();
     return manual.stream()
-        .map(line -> EMPTY.matcher(command(line, input)).replaceAll(""))
-        .map(line -> line.contains(AWS_PARAMS) ? line.replace(AWS_PARAMS, awsOptions(with)) : line)
+        .map(line -> new Line(filled(line, input, with), Character.isLowerCase(line.charAt(0))))
         .toList();
+  }
+
+  private String filled(
+      String manual, SortedMap<String, Object> input, SortedMap<String, Object> with) {
+    String line = EMPTY.matcher(command(manual, input)).replaceAll("");
+    return line.contains(AWS_PARAMS) ? line.replace(AWS_PARAMS, awsOptions(with)) : line;
   }
 
   private String awsOptions(SortedMap<String, Object> with) {
@@ -93,7 +105,7 @@ final class ManualCommands {
   }
 
   /** What takes it back by the catalogue. */
-  List<String> inverse(Step.Action step) {
+  List<Line> inverse(Step.Action step) {
     ActionContract<?, ?> contract = contract(step.action());
     Inverse inverse =
         contract.choose(step.with()) instanceof ContractFacts facts

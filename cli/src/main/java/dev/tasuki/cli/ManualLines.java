@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.cli.ManualCommands.Line;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Gate;
@@ -13,6 +14,8 @@ import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Undo;
 import dev.tasuki.definition.Until;
 import dev.tasuki.expression.Bindings;
+import dev.tasuki.message.KnownSentences;
+import dev.tasuki.message.KnownSentences.Semicolons;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -29,14 +32,18 @@ import java.util.stream.Collectors;
  * asked, checked, chosen and waited for as comments.
  */
 final class ManualLines {
+  /** Apart from other sentences, since the texts of runbooks begin with the same words. */
+  private static final KnownSentences BY_HAND =
+      KnownSentences.of(ManualLines.class, List.of("byhand"), List.of(), Semicolons.MAY_BE_DATA);
+
   private final Catalogue catalogue;
   private final PinnedRunbook runbook;
   private final Messages texts;
   private final StringBuilder lines = new StringBuilder();
   private ManualCommands commands;
 
-  /** Before each line; what takes something back is read, not typed on the way. */
-  private String before = "";
+  /** What takes something back is read, not typed on the way. */
+  private boolean undoing;
 
   ManualLines(
       Catalogue catalogue,
@@ -271,7 +278,7 @@ final class ManualLines {
   }
 
   private void action(Step.Action step) {
-    List<String> typed = commands.of(step);
+    List<Line> typed = commands.of(step);
     if (typed.isEmpty()) {
       comment(
           texts.text(
@@ -279,7 +286,13 @@ final class ManualLines {
               step.action(),
               Sentences.in(commands.contract(step.action()).summary(), texts.language())));
     }
-    typed.forEach(line -> lines.append(before).append(line).append('\n'));
+    for (Line line : typed) {
+      if (line.typed() && !undoing) {
+        lines.append(line.text()).append('\n');
+      } else {
+        comment(said(line));
+      }
+    }
 
     step.evidence().ifPresent(title -> comment(texts.text("manual.evidence", shown(title))));
     step.keep().forEach((name, value) -> comment(texts.text("manual.set", name, value.text())));
@@ -296,13 +309,19 @@ final class ManualLines {
     undo(step);
   }
 
+  private String said(Line line) {
+    return line.typed() || !texts.language().getLanguage().equals("ja")
+        ? line.text()
+        : BY_HAND.japanese(line.text()).orElse(line.text());
+  }
+
   private String stable(Until until) {
     String time = shown(until.stable());
     return time.equals("0s") ? "" : "\n" + texts.text("manual.stable", time);
   }
 
   private void undo(Step.Action step) {
-    if (!before.isEmpty()) {
+    if (undoing) {
       return;
     }
     if (step.undo().isPresent()) {
@@ -310,13 +329,13 @@ final class ManualLines {
         case Undo.None none -> comment(texts.text("manual.noundo", none.why()));
         case Undo.BySteps own -> {
           comment(texts.text("manual.undo.steps"));
-          before = "# ";
+          undoing = true;
           steps(own.steps());
-          before = "";
+          undoing = false;
         }
       }
     } else {
-      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", line)));
+      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", said(line))));
     }
   }
 
