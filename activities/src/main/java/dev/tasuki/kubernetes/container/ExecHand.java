@@ -59,7 +59,7 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
   }
 
   private Output send(Input input, RunningContainer container, List<String> argv, Attempt attempt) {
-    attempt.progress(Map.of("line", Shown.text("runs " + argv + " in " + input.pod())));
+    attempt.progress(Map.of("line", Shown.text("runs " + argv + " in pod " + input.pod())));
     ExecSocket.Ended ended = run(input, container, argv, attempt);
     refuseAnother(input, container, attempt);
     return new Output(

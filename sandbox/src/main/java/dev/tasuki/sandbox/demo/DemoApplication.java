@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.installation.Installation;
 import dev.tasuki.message.Messages;
+import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -61,7 +62,9 @@ public final class DemoApplication {
     try {
       return application.command(arguments);
     } catch (RunbookException e) {
-      application.screen.line(e.error().id() + ": " + e.getMessage());
+      String message =
+          ErrorText.of(e.error(), String.valueOf(e.getMessage()), application.screen.language());
+      application.screen.line(e.error().id() + ": " + message);
       return switch (e.error().category()) {
         case USAGE -> 2;
         case UNREACHABLE -> 3;
