@@ -1,12 +1,10 @@
 package dev.tasuki.parse;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.parser.CronParser;
 import dev.tasuki.definition.Schedule;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.trigger.CronFields;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode.Scalar;
@@ -88,9 +86,7 @@ final class ScheduleParser {
   /** Empty if there is none. */
   private static String flaw(Scalar cron) {
     try {
-      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX))
-          .parse(cron.text())
-          .validate();
+      var _ = CronFields.of(cron.text());
       return "";
     } catch (IllegalArgumentException e) {
       return Optional.ofNullable(e.getMessage()).orElse("it cannot be read");

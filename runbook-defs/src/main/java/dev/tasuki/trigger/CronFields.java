@@ -31,10 +31,13 @@ public record CronFields(
     List<Integer> months,
     List<Integer> weekdays,
     boolean eitherDay) {
-  /** Of a line that the checker has let through. */
+  /**
+   * Reads a line, for the checker and for the clock alike.
+   *
+   * @throws IllegalArgumentException saying what is wrong with it
+   */
   public static CronFields of(String line) {
-    Cron cron =
-        new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX)).parse(line);
+    Cron cron = parse(line);
     String[] written = line.strip().split("\\s+", -1);
     return new CronFields(
         field(cron, CronFieldName.MINUTE, 0, 59),
@@ -43,6 +46,21 @@ public record CronFields(
         field(cron, CronFieldName.MONTH, 1, 12),
         field(cron, CronFieldName.DAY_OF_WEEK, 0, 6),
         !written[2].startsWith("*") && !written[4].startsWith("*"));
+  }
+
+  private static Cron parse(String line) {
+    if (line.contains("|")) {
+      throw new IllegalArgumentException("it joins several lines; write one trigger for each");
+    }
+    try {
+      // The library takes SUN for 7, so that no range could begin with it.
+      return new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX))
+          .parse(line.replaceAll("(?i)(?<![a-z])SUN-(?!7|SUN)", "0-"))
+          .validate();
+    } catch (IndexOutOfBoundsException e) {
+      // For a range that lacks a part, such as 1-3/.
+      throw new IllegalArgumentException("it cannot be read", e);
+    }
   }
 
   /** The times of this day on a wall clock. */

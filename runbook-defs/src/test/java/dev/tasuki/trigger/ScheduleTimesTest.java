@@ -1,15 +1,19 @@
 package dev.tasuki.trigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.tasuki.definition.Schedule;
 import dev.tasuki.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduleTimesTest {
   private static ScheduleTimes times(String cron, String zone) {
@@ -52,6 +56,9 @@ class ScheduleTimesTest {
     "MON-FRI,12345",
     "5-7,056",
     "SAT-SUN,06",
+    "SUN-THU,01234",
+    "sun-sat/2,0246",
+    "SUN-SUN,0",
     "0-6,0123456",
     "1-7,0123456",
     "0-7,0123456",
@@ -63,6 +70,52 @@ class ScheduleTimesTest {
     assertThat(CronFields.of("0 0 * * " + field).weekdays())
         .map(String::valueOf)
         .containsExactly(days.split("(?<=.)(?=.)", -1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0 1|2 * * *", "0 1 * * *||0 2 * * *", "0 1-3/ * * *", "0 1- * * *"})
+  void whatTheClockCouldNotFollowIsRefused(String line) {
+    assertThatIllegalArgumentException().isThrownBy(() -> CronFields.of(line));
+  }
+
+  @Test
+  void aChangedLineIsRefusedOrHasValuesInEachFieldAndIsDueAtItsNextTime() {
+    List<String> pieces =
+        List.of("* , - / | || 0 1 5 7 12 31 59 60 SUN FRI JAN ? L # @ é".split(" ", -1));
+    Random random = new Random(Long.getLong("tasuki.fuzz.seed", 1));
+    int rounds = Boolean.getBoolean("tasuki.kill-matrix") ? 20_000 : 1_000;
+    int refused = 0;
+
+    for (int round = 0; round < rounds; round++) {
+      StringBuilder line =
+          new StringBuilder(random.nextBoolean() ? "0 2 * * *" : "*/20 1-3 1,15 3 MON-FRI");
+      for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
+        int at = random.nextInt(line.length());
+        line.replace(at, at + random.nextInt(2), pieces.get(random.nextInt(pieces.size())));
+      }
+      CronFields cron;
+      try {
+        cron = CronFields.of(line.toString());
+      } catch (IllegalArgumentException _) {
+        refused++;
+        continue;
+      } catch (RuntimeException e) {
+        throw new AssertionError(line.toString(), e);
+      }
+      assertThat(List.of(cron.minutes(), cron.hours(), cron.days(), cron.months(), cron.weekdays()))
+          .as(line.toString())
+          .noneMatch(List::isEmpty);
+      ScheduleTimes times = new ScheduleTimes(cron, ZoneId.of("Europe/Berlin"));
+      times
+          .next(Instant.parse("2027-03-27T12:00:00Z"))
+          .ifPresent(
+              at ->
+                  assertThat(times.due(at, Duration.ofMinutes(1)))
+                      .as(line.toString())
+                      .contains(at));
+    }
+
+    assertThat(refused).isBetween(rounds / 10, rounds * 19 / 20);
   }
 
   @Test
