@@ -4,6 +4,7 @@ import dev.tasuki.starter.sender.AlertDelivery;
 import dev.tasuki.starter.sender.PostedJson;
 import dev.tasuki.trigger.AlertSeverity;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,10 @@ final class GuardDutySource implements AlertSource {
     PostedJson resource = finding.at("/resource");
     PostedJson workload = resource.at("/kubernetesDetails/kubernetesWorkloadDetails");
     String account = finding.required("/accountId");
-    List<String> resources =
+    // An attack sequence has no resource of its own.
+    PostedJson sequence = finding.at("/service/detection/sequence");
+    Optional<PostedJson> actor = onlyUser(sequence, account);
+    Stream<String> own =
         Stream.of(
                 "/eksClusterDetails/arn",
                 "/instanceDetails/instanceId",
@@ -32,7 +36,9 @@ final class GuardDutySource implements AlertSource {
                 "/rdsDbInstanceDetails/dbInstanceArn",
                 "/lambdaDetails/functionArn",
                 "/ecsClusterDetails/arn")
-            .map(resource::text)
+            .map(resource::text);
+    List<String> resources =
+        Stream.concat(own, sequence.items("/resources").stream().map(one -> one.text("/uid")))
             .filter(id -> !id.isEmpty())
             .toList();
     return new AlertBuilder(
@@ -55,6 +61,8 @@ final class GuardDutySource implements AlertSource {
         .label("accessKeyId", resource.text("/accessKeyDetails/accessKeyId"))
         .label("userName", resource.text("/accessKeyDetails/userName"))
         .label("userType", resource.text("/accessKeyDetails/userType"))
+        .label("userName", actor.map(user -> user.text("/name")).orElse(""))
+        .label("userType", actor.map(user -> user.text("/type")).orElse(""))
         .label("instanceId", resource.text("/instanceDetails/instanceId"))
         .label("bucket", resource.text("/s3BucketDetails/0/name"))
         .label("cluster", resource.text("/eksClusterDetails/name"))
@@ -65,6 +73,25 @@ final class GuardDutySource implements AlertSource {
         .annotation("summary", finding.text("/title"))
         .annotation("description", finding.text("/description"))
         .detail(finding);
+  }
+
+  /** None of several is chosen, and a name of another account could mean somebody else here. */
+  private static Optional<PostedJson> onlyUser(PostedJson sequence, String account) {
+    List<PostedJson> users =
+        sequence.items("/actors").stream()
+            .filter(actor -> actor.has("/user"))
+            .map(actor -> actor.at("/user"))
+            .toList();
+    boolean one =
+        users.stream()
+                    .map(user -> List.of(user.text("/type"), user.text("/name")))
+                    .distinct()
+                    .count()
+                == 1
+            && users.stream()
+                .map(user -> user.text("/account/uid"))
+                .allMatch(id -> id.isEmpty() || id.equals(account));
+    return one ? Optional.of(users.getFirst()) : Optional.empty();
   }
 
   private static AlertSeverity severity(double score) {

@@ -8,9 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** A message that SNS posts, or puts into a queue. */
 final class SnsSource implements AlertSource {
+  /** Text may begin with a brace too, as in {@code {job} has failed}. */
+  private static final Pattern JSON_OBJECT = Pattern.compile("\\s*+\\{\\s*+[\"}]");
+
   private final SnsTopics topics = new SnsTopics();
   private final Function<String, AlertSource> sources;
 
@@ -54,7 +58,7 @@ final class SnsSource implements AlertSource {
         new AlertBuilder("sns", subject.isEmpty() ? topic.resource() : subject, id, sent)
             .atAws(topic.account(), topic.region(), List.of(arn))
             .label("topic", topic.resource());
-    if (!text.stripLeading().startsWith("{")) {
+    if (!JSON_OBJECT.matcher(text).lookingAt()) {
       return AlertBatch.of(plain.annotation("summary", text));
     }
     PostedJson json = message.json();

@@ -29,10 +29,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AlertSourcesTest {
   @TempDir private Path folder;
@@ -138,6 +140,48 @@ final class AlertSourcesTest {
             second.identity().equals(first.identity())
                 && second.episodes().equals(first.episodes()))
         .isEqualTo(sameEpisode);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"process": {"name": "sh"}}                                                    | aiko
+          {"user": {"name": "aiko", "type": "IAMUser", "account": {"uid": "123456789012"}}} | aiko
+          {"user": {"name": "aiko", "type": "IAMUser", "account": {"uid": "222222222222"}}} |
+          {"user": {"name": "ben", "type": "IAMUser"}}                                   |
+          """)
+  void anAttackSequenceNamesItsClusterAndItsOnlyUser(String secondActor, @Nullable String user) {
+    String cluster = "arn:aws:eks:eu-west-1:123456789012:cluster/shop";
+    ObjectNode event = Json.read(sample("guardduty"), ObjectNode.class);
+    event.withObject("/detail").putObject("resource").put("resourceType", "AttackSequence");
+    event
+        .withObject("/detail/service/detection")
+        .set(
+            "sequence",
+            Json.read(
+                """
+                {"actors": [{"user": {"name": "aiko", "type": "IAMUser"}}, %s],
+                 "resources": [{"uid": "i-1"}, {"uid": "%s"}]}
+                """
+                    .formatted(secondActor, cluster),
+                ObjectNode.class));
+
+    Alert alert = alert("guardduty", event.toString());
+
+    assertThat(alert.labels().get("userName")).isEqualTo(user);
+    assertThat(alert.labels().get("userType")).isEqualTo(user == null ? null : "IAMUser");
+    assertThat(alert.place().cluster()).isEqualTo(cluster);
+    assertThat(alert.place().resources()).containsExactly("i-1", cluster);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"The backup has failed", "{nightly} has failed", "[1] has failed"})
+  void aMessageOfSnsMayBeAnyText(String text) {
+    String post = Json.read(sample("sns"), ObjectNode.class).put("Message", text).toString();
+
+    assertThat(alert("sns", post).summary()).isEqualTo(text);
   }
 
   @Test

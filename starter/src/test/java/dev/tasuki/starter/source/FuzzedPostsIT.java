@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 final class FuzzedPostsIT {
   static final List<String> NAMES =
       Stream.concat(AlertSettings.SOURCES.stream(), Stream.of("cloudwatch", "mapped")).toList();
-  private static final int ROUNDS =
+  static final int ROUNDS =
       Integer.getInteger(
           "tasuki.fuzz.rounds", Boolean.getBoolean("tasuki.kill-matrix") ? 100_000 : 1_000);
   private static final JsonNode ODD =

@@ -16,6 +16,7 @@ import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.sender.AlertDelivery;
 import dev.tasuki.starter.sender.Integrations;
 import java.io.IOException;
@@ -31,12 +32,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -260,6 +264,70 @@ final class SignedPostsIT {
                         good.body(),
                         NOW.plus(before.isEmpty() ? Duration.ofDays(3) : Duration.ofSeconds(301)))))
         .hasMessageContaining("signed time");
+
+    Random random = new Random(Long.getLong("tasuki.fuzz.seed", 1));
+    String shown =
+        value.contains("HEX")
+            ? HexFormat.of().formatHex(code)
+            : Base64.getEncoder().encodeToString(code);
+    for (int round = 0; round < FuzzedPostsIT.ROUNDS / 5; round++) {
+      String name =
+          before.isEmpty() || random.nextBoolean()
+              ? header
+              : to.settings()
+                  .hmac()
+                  .orElseThrow()
+                  .form()
+                  .timestampHeader()
+                  .toLowerCase(Locale.ROOT);
+      Map<String, String> other = new TreeMap<>(headers);
+      String text = damaged(headers.getOrDefault(name, ""), random);
+      other.put(name, text);
+      // Beside the right signature may stand any other.
+      if (!text.contains(shown)) {
+        assertRefused(() -> check.accept(post(to, other, body)), text);
+      }
+    }
+  }
+
+  @Test
+  void aDamagedMessageOfSnsIsRefused() throws Exception {
+    Integration to =
+        configured(folder, "source: sns, topics: ['%s'], endpoint: '%s'".formatted(TOPIC, local()));
+    AlertSource source = new AlertSources().named("sns");
+    ObjectNode good = signed(message());
+    List<String> fields = List.copyOf(Json.tree(good).keySet());
+    Random random = new Random(Long.getLong("tasuki.fuzz.seed", 1));
+
+    assertThat(source.authenticate(post(to, Map.of(), good.toString()))).isPresent();
+    for (int round = 0; round < FuzzedPostsIT.ROUNDS / 5; round++) {
+      String field = fields.get(random.nextInt(fields.size()));
+      String text = damaged(good.path(field).asText(), random);
+      // The padding of Base64 may be left out.
+      if (!(text + "==").equals(good.path(field).asText())) {
+        assertRefused(
+            () ->
+                source.authenticate(
+                    post(to, Map.of(), good.deepCopy().put(field, text).toString())),
+            field + ": " + text);
+      }
+    }
+  }
+
+  /** Never the same text: it is cut off, or has one more sign. */
+  private static String damaged(String text, Random random) {
+    int at = random.nextInt(text.length());
+    String signs = "\0\n\t ,;%$\\([*@#é襷";
+    return random.nextInt(4) == 0
+        ? text.substring(0, at)
+        : text.substring(0, at) + signs.charAt(random.nextInt(signs.length())) + text.substring(at);
+  }
+
+  private static void assertRefused(ThrowingCallable post, String what) {
+    assertThatThrownBy(post, "%s", what)
+        .isInstanceOfSatisfying(
+            RunbookException.class,
+            e -> assertThat(e.error()).isEqualTo(RunbookError.UNAUTHENTICATED));
   }
 
   @Test
