@@ -13,17 +13,10 @@ import dev.tasuki.starter.source.AlertBatch;
 import dev.tasuki.starter.source.AlertSource;
 import dev.tasuki.starter.source.AlertSources;
 import dev.tasuki.starter.text.BodyLimit;
-import dev.tasuki.type.DurationText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Where posts of alerts come in: authenticated, bounded, and answered before the sender gives up.
@@ -36,7 +29,7 @@ public final class AlertDoor {
   private static final int POST_BYTES = 8 * 1024;
 
   private final AlertSources sources = new AlertSources();
-  private final Semaphore room = new Semaphore(ROOM_BYTES);
+  private final PostsAtWork atWork = new PostsAtWork(ROOM_BYTES);
 
   /** Signed posts that were taken. At another starter a replay joins the run of the original. */
   private final Cache<String, Boolean> taken =
@@ -81,34 +74,10 @@ public final class AlertDoor {
         BodyLimit.checkSize(post.body().size());
       }
       Optional<String> signed = integrations.checkHmac(post);
-      return within(
+      return atWork.within(
           source.answerWithin(), POST_BYTES + post.body().size(), () -> work(source, post, signed));
     } catch (RunbookException e) {
       throw recorded(post.integration().name(), peer, e);
-    }
-  }
-
-  /** The work goes on after the sender was told to come back: some senders never do. */
-  private AlertAnswer within(Duration time, int bytes, Supplier<AlertAnswer> work) {
-    if (!room.tryAcquire(bytes)) {
-      throw new RunbookException(
-          RunbookError.ALERTS_DEFERRED, "too many alerts are being worked on; send these again");
-    }
-    try {
-      return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
-          .whenComplete((_, _) -> room.release(bytes))
-          .copy()
-          .orTimeout(time.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof TimeoutException) {
-        throw new RunbookException(
-            RunbookError.ALERTS_DEFERRED,
-            "the alerts are still being worked on after %s; send them again, and see that Temporal and a worker run"
-                .formatted(DurationText.write(time)),
-            e);
-      }
-      throw e.getCause() instanceof RunbookException cause ? cause : e;
     }
   }
 
