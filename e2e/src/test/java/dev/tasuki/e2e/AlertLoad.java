@@ -4,20 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Many posts to a sandbox's starter, and how long they took. */
 record AlertLoad(Sandbox sandbox) {
@@ -48,11 +51,15 @@ record AlertLoad(Sandbox sandbox) {
 
   /** Sends again after 503, as senders do. */
   StarterApi.Answer insist(String integration, String body) {
-    return Stream.generate(() -> post(integration, body.getBytes(UTF_8)))
-        .limit(30)
-        .filter(answer -> answer.status() != 503)
-        .findFirst()
-        .orElseThrow();
+    AtomicReference<StarterApi.Answer> last = new AtomicReference<>();
+    var _ =
+        Await.until(
+            Duration.ofMinutes(5),
+            () -> {
+              last.set(post(integration, body.getBytes(UTF_8)));
+              return Objects.requireNonNull(last.get()).status() != 503;
+            });
+    return Objects.requireNonNull(last.get());
   }
 
   /** Each of 50 senders sends its next post when it has an answer. Prints the figures. */

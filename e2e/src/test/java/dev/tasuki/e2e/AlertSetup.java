@@ -68,7 +68,8 @@ final class AlertSetup {
                 .replace("source: eventbridge,", "source: eventbridge, critical-reserve: 1,")
                 .replace(sandbox.aws().url(), "http://127.0.0.1:" + sandbox.ports().moto())
                 .replaceAll(FULL ? "(?m)^(  prod-b|shipped):.*\n" : "(?m)^  prod-b:.*\n", "")
-            + "storms: { runs-per-hour: %d }\n".formatted(LIMIT));
+            + "storms: { runs-per-hour: %d, runbooks: { storm0: { runs-per-hour: %d } } }\n"
+                .formatted(LIMIT, LIMIT + 1));
   }
 
   private static String runbook(String id, String source) {

@@ -309,14 +309,12 @@ final class AlertSourcesIT {
                 .sum());
 
     assertThat(
-            load.insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 1))
-                .runs())
-        .hasSize(1);
-    assertThat(
-            load.insist("eventbridge", body("guardduty", "storm0", AlertSeverity.CRITICAL, 2))
-                .body())
-        .contains("TSK336");
-    IntStream.range(0, STORMS).forEach(i -> assertRuns("storm" + i, i == 0 ? LIMIT + 1 : LIMIT));
+            IntStream.range(0, 3)
+                .mapToObj(i -> body("guardduty", "storm0", AlertSeverity.CRITICAL, i))
+                .map(critical -> load.insist("eventbridge", critical).body().contains("TSK336")))
+        .as("held back: a fifth of the limit was kept, and the integration has a reserve of one")
+        .containsExactly(false, false, true);
+    IntStream.range(0, STORMS).forEach(i -> assertRuns("storm" + i, i == 0 ? LIMIT + 2 : LIMIT));
   }
 
   @Test

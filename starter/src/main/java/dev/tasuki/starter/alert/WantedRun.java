@@ -7,8 +7,8 @@ import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.starter.run.StormShare;
 import dev.tasuki.starter.source.Alert;
-import dev.tasuki.trigger.AlertSeverity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,8 @@ record WantedRun(
         alert().since(),
         command,
         things(),
-        alert.severity() == AlertSeverity.CRITICAL ? integration.settings().criticalReserve() : 0);
+        new StormShare(
+            alert.severity(), alert.repeats(), integration.settings().criticalReserve()));
   }
 
   /**

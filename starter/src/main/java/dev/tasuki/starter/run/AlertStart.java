@@ -13,10 +13,14 @@ import java.util.List;
  * @param since when it began
  * @param command by which a person starts the same
  * @param things as in {@link StormAsk#things}
- * @param reserve as in {@link StormAsk#reserve}
  */
 public record AlertStart(
-    RunStart start, String alert, Instant since, String command, List<String> things, int reserve) {
+    RunStart start,
+    String alert,
+    Instant since,
+    String command,
+    List<String> things,
+    StormShare share) {
   public AlertStart {
     things = List.copyOf(things);
   }
@@ -29,9 +33,9 @@ public record AlertStart(
         start.mode() == Mode.EXECUTE,
         causes,
         command,
-        limits,
+        share.common(limits),
         things,
-        reserve);
+        share.reserve(limits));
   }
 
   String runbook() {

@@ -130,7 +130,7 @@ public final class Breakers {
       StormLimits limits = storms.of(start.runbook());
       // To find causes, workers are asked about runs. An open breaker needs none.
       boolean held =
-          start.reserve() == 0
+          start.share().reserve(limits) == 0
               && board
                   .breaker(start.runbook())
                   .filter(breaker -> breaker.open(clock.instant().plus(PATIENCE)))
@@ -159,11 +159,7 @@ public final class Breakers {
     for (StormAsk ask : asks) {
       rulings
           .holding(ask)
-          .ifPresent(
-              breaker ->
-                  open.put(
-                      key(target, ask.runbook()) + ask.reserve(),
-                      new Seen(breaker, admitted, asked)));
+          .ifPresent(breaker -> open.put(key(target, ask), new Seen(breaker, admitted, asked)));
     }
   }
 
@@ -171,10 +167,16 @@ public final class Breakers {
    * A starter may have ended between the ruling on a run and its start: that one is let through.
    */
   private Optional<Breaker> seen(String target, AlertStart start) {
-    return Optional.ofNullable(open.get(key(target, start.runbook()) + start.reserve()))
+    StormAsk ask = start.ask(List.of(), storms.of(start.runbook()));
+    return Optional.ofNullable(open.get(key(target, ask)))
         .filter(seen -> nanos.getAsLong() - seen.nanos() < FRESH_NANOS)
         .filter(seen -> !seen.admitted().contains(start.start().id()))
         .map(Seen::breaker);
+  }
+
+  /** What holds one alert back need not hold back another that may use more. */
+  private static String key(String target, StormAsk ask) {
+    return key(target, ask.runbook()) + ask.limits().runsPerHour() + "+" + ask.reserve();
   }
 
   private static String key(String target, String runbook) {
