@@ -60,8 +60,10 @@ public final class Interpreter {
    * <p>4: people are asked about a lost attempt whose repeat is refused, also in an undo and
    * whatever {@code on-failure} says. An optional counts as its value where that is needed, and an
    * absent one in a message does not fail the step.
+   *
+   * <p>5: a lock that several steps name is kept until the last of them that has begun is over.
    */
-  public static final int SEMANTICS = 4;
+  public static final int SEMANTICS = 5;
 
   private final Run run;
   private final Guards guards;

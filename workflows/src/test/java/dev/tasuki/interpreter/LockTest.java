@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter;
 
 import static dev.tasuki.interpreter.SampleRunbooks.action;
+import static dev.tasuki.interpreter.SampleSteps.each;
 import static dev.tasuki.interpreter.SampleSteps.gated;
 import static dev.tasuki.interpreter.SampleSteps.group;
 import static dev.tasuki.interpreter.SampleSteps.locked;
@@ -18,6 +19,7 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a run does with what its locks tell it, and how one is taken from it. */
@@ -139,6 +141,51 @@ final class LockTest {
     world.busy.add(NODES);
     world.granted(NODES).pass(Duration.ofSeconds(20)).retry("a").hasRan("a");
     world.granted(NODES).hasRan("a", "a");
+  }
+
+  private static World twoStepsOfOneLock() {
+    return World.of(
+            group("first", locked("nodes"), action("a", "cordon")),
+            group("second", locked("nodes"), action("b", "drain")),
+            action("c", "mail"))
+        .hangs("drain")
+        .hangs("mail");
+  }
+
+  @Test
+  void aLockThatTheNextStepNamesTooIsKeptUntilThatOneIsOver() {
+    World world = twoStepsOfOneLock().go().hasRan("a", "b");
+    assertThat(world.released).isEmpty();
+    assertThat(world.refusal(world.take(NODES))).contains("LOCK_KEPT", "at work under it");
+    world.answers("drain", Map.of()).hasRan("a", "b", "c");
+    assertThat(world.released).containsExactly(NODES);
+  }
+
+  @Test
+  void aRunOfOlderRulesGivesSuchALockBackWhereItsHistorySaysSo() {
+    assertThat(twoStepsOfOneLock().goBy(4).hasRan("a", "b").released).containsExactly(NODES);
+  }
+
+  private static World twoItemsOfOneLock() {
+    return World.of(
+        each("each", "['n1', 'n2']", 2, 2, group("act", locked("nodes"), action("a", "cordon"))));
+  }
+
+  @Test
+  void aLockOfItemsThatRunTogetherIsKeptUntilTheLastIsOver() {
+    World world = twoItemsOfOneLock().hangs("cordon").hangs("cordon").go();
+    world.hasRan("each.0/a", "each.1/a").answers("cordon", Map.of());
+    assertThat(world.released).isEmpty();
+    world.answers("cordon", Map.of()).ended(RunState.DONE);
+    assertThat(world.released).containsExactly(NODES);
+  }
+
+  @Test
+  void aLockIsNotTakenFromAHeldItemWhileAnotherItemWorksUnderIt() {
+    World world =
+        twoItemsOfOneLock().fails("cordon", RunbookError.TARGET_DENIED).hangs("cordon").go();
+    assertThat(world.view().held()).extracting(RunView.Held::path).containsExactly("each.0/a");
+    assertThat(world.refusal(world.take(NODES))).contains("LOCK_KEPT", "at work under it");
   }
 
   @Test

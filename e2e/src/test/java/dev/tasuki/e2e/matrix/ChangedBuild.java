@@ -1,5 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
+import dev.tasuki.interpreter.Interpreter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -19,11 +20,11 @@ import javax.tools.ToolProvider;
  */
 enum ChangedBuild {
   /** As {@code docs/changing-workflows.md} says: a number more, and both behind it. */
-  BEHIND_THE_VERSION(5, "run.memory.semantics >= 5"),
+  BEHIND_THE_VERSION(Interpreter.SEMANTICS + 1, "run.memory.semantics > " + Interpreter.SEMANTICS),
   /** For every run, whatever rules it began with. */
-  FOR_EVERYBODY(4, "run.memory.semantics >= 1");
+  FOR_EVERYBODY(Interpreter.SEMANTICS, "run.memory.semantics >= 1");
 
-  static final String TIMER = "by the rules of 4";
+  static final String TIMER = "by the next rules";
   static final String OLD_MESSAGE = "Every step is done.";
   static final String NEW_MESSAGE = "Every step is done, " + TIMER + ".";
 
@@ -48,7 +49,10 @@ enum ChangedBuild {
     // The number is a constant: javac copies it into the class that uses it.
     Path interpreter = copy(home, folder, Path.of("interpreter", "Interpreter.java"));
     Path workflow = copy(home, folder, Path.of("workflow", "RunbookWorkflow.java"));
-    replace(interpreter, "int SEMANTICS = 4;", "int SEMANTICS = " + semantics + ";");
+    replace(
+        interpreter,
+        "int SEMANTICS = " + Interpreter.SEMANTICS + ";",
+        "int SEMANTICS = " + semantics + ";");
     replace(
         interpreter,
         "run.memory.durationFrom = Optional.of(run.now);",

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The locks of a run: taken one after the other, in sorted order, when its first change inside is
@@ -64,6 +65,7 @@ public final class Locks {
           ask(wanted.getKey(), wanted.getValue());
           return false;
         }
+        share(lock, wanted.getValue());
         if (!lock.held) {
           return false;
         }
@@ -72,6 +74,13 @@ public final class Locks {
     } catch (RunbookException e) {
       run.ends.hold(node, Hold.Kind.STEP, e.error(), String.valueOf(e.getMessage()), false);
       return false;
+    }
+  }
+
+  /** The step before this one, or another item of its loop, may have asked for the same lock. */
+  private void share(LockMemory lock, String path) {
+    if (run.memory.semantics >= 5 && lock.users().noneMatch(path::equals)) {
+      lock.usedBy(Stream.concat(lock.users(), Stream.of(path)).toList());
     }
   }
 
@@ -238,11 +247,17 @@ public final class Locks {
         .ifPresent(lock -> run.orders.add(new RunOrder.ReleaseLock(key, lock.asked)));
   }
 
-  /** Gives back what was named by steps that are over. */
+  /** Gives back each lock of which all steps that rely on it are over. */
   public void sweep() {
-    List.copyOf(run.memory.locks.entrySet()).stream()
-        .filter(e -> run.step(run.tree.node(e.getValue().owner)).over())
-        .forEach(e -> forget(e.getKey()));
+    for (var lock : new TreeMap<>(run.memory.locks).entrySet()) {
+      List<String> left =
+          lock.getValue().users().filter(path -> !run.step(run.tree.node(path)).over()).toList();
+      if (left.isEmpty()) {
+        forget(lock.getKey());
+      } else {
+        lock.getValue().usedBy(left);
+      }
+    }
   }
 
   /** As {@link #ready}, for what is taken back after its lock was given back. */

@@ -46,20 +46,24 @@ final class Takeovers {
     if (lock.holder.isPresent()) {
       throw kept("this run has the lock with " + lock.holder.get() + ", which waits for it");
     }
-    Node owner = run.tree.node(lock.owner);
+    List<Node> users = users(lock);
     Optional<String> busy =
         run.memory.pending.values().stream()
             .filter(pending -> pending.purpose().works())
             .flatMap(pending -> run.tree.find(pending.path()).stream())
-            .filter(node -> node.aside() || node.inside(owner))
+            .filter(node -> node.aside() || users.stream().anyMatch(node::inside))
             .map(run::label)
             .findFirst();
     if (busy.isPresent()) {
       throw kept("the run is at work under it: " + busy.get() + "; wait for it, or abort the run");
     }
-    if (!waitsForPeople(owner)) {
+    if (users.stream().noneMatch(this::waitsForPeople)) {
       throw kept("the run waits for no person under it; it gives the lock back by itself");
     }
+  }
+
+  private List<Node> users(LockMemory lock) {
+    return lock.users().map(run.tree::node).toList();
   }
 
   private static RunbookException kept(String why) {
@@ -91,12 +95,11 @@ final class Takeovers {
     String by =
         "The lock %s was taken by %s: %s"
             .formatted(take.key(), take.person().name(), Run.cut(take.reason(), 200));
-    Node owner =
-        run.tree.node(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow().owner);
+    List<Node> users = users(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow());
     locks.forget(take.key());
     for (String path : List.copyOf(run.memory.gates.keySet())) {
       Node node = run.tree.node(path);
-      if (node.inside(owner) || owner.inside(node)) {
+      if (users.stream().anyMatch(user -> node.inside(user) || user.inside(node))) {
         close(node, by);
       }
     }

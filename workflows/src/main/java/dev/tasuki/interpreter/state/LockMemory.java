@@ -2,7 +2,9 @@ package dev.tasuki.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the run remembers of one lock that it has or wants. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -10,6 +12,9 @@ import java.util.Optional;
 public final class LockMemory {
   /** Path of the step that names it; empty for the whole body. */
   public String owner = "";
+
+  /** Paths of other steps that name it too and rely on it; it is kept until the last is over. */
+  public List<String> sharers = List.of();
 
   public boolean held;
   public Instant since = Instant.EPOCH;
@@ -25,4 +30,15 @@ public final class LockMemory {
 
   /** Another run that has it: this one waits for that, or shares what that has. */
   public Optional<String> holder = Optional.empty();
+
+  /** Paths of all steps that rely on it, the owner first. */
+  public Stream<String> users() {
+    return Stream.concat(Stream.of(owner), sharers.stream());
+  }
+
+  /** It is for these steps from now on; at least one. */
+  public void usedBy(List<String> paths) {
+    owner = paths.getFirst();
+    sharers = List.copyOf(paths.subList(1, paths.size()));
+  }
 }
