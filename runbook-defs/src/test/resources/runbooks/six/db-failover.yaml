@@ -13,7 +13,7 @@ triggers:
     when: alert.detail.?EventCategories.orValue([]).exists(c, c == "failure") && alert.source == "aws.rds"
     target: ${alert.account}
     with: { cluster: "${alert.detail.SourceIdentifier}", application: "https://health.example/shop" }
-    start: propose
+    start: diagnose
 
 preflight:
   - id: before

@@ -7,15 +7,15 @@ import dev.tasuki.problem.RunbookError;
 import java.util.Optional;
 
 /**
- * What an alert starts says what must still be true before it changes something: people may answer
- * hours after the alert is over.
+ * What an alert starts or proposes says what must still be true before it changes something: people
+ * may answer hours after the alert is over.
  */
 final class PremiseSaid implements Rule {
   @Override
   public void check(Subject subject) {
     Optional<Trigger> alert =
         subject.definition().triggers().stream()
-            .filter(trigger -> trigger.start() == TriggerStart.EXECUTE)
+            .filter(trigger -> trigger.start() != TriggerStart.DIAGNOSE)
             .filter(trigger -> trigger.schedule().isEmpty())
             .findFirst();
     boolean changes = subject.body().stream().anyMatch(spot -> changes(subject, spot.step()));

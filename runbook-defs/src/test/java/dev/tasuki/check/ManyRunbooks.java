@@ -36,7 +36,7 @@ final class ManyRunbooks {
           - source: alertmanager
             when: alert.labels.alertname == "KubeNodeNotReady§"
             target: ${alert.labels.cluster}
-            start: propose
+            start: diagnose
         preflight:
           - id: fleet§
             action: kubernetes.list

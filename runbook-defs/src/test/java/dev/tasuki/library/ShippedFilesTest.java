@@ -30,6 +30,11 @@ final class ShippedFilesTest {
 
     assertThat(ProblemRenderer.text(library.problems(), library.sources())).isEmpty();
     assertThat(library.runbooks().keySet()).isEqualTo(ShippedFiles.folders().keySet());
+    library
+        .runbooks()
+        .forEach(
+            (id, runbook) ->
+                assertThat(runbook.definition().premise()).as("premise of %s", id).isNotEmpty());
   }
 
   @Test
