@@ -62,6 +62,7 @@ public final class ChainedJournal implements Journal {
   private final Writer writer;
   private final ChainEnd end;
   private final JournalUpkeep upkeep;
+  private final SegmentPace pace = new SegmentPace();
   private final BlockingQueue<WaitingEntry> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
   private final Set<String> attached = ConcurrentHashMap.newKeySet();
   private final Map<String, String> files = new ConcurrentHashMap<>();
@@ -170,20 +171,33 @@ public final class ChainedJournal implements Journal {
     List<WaitingEntry> batch = new ArrayList<>();
     try {
       while (!closed) {
-        waiting.drainTo(batch, MOST_IN_SEGMENT - batch.size());
         unanswered = Optional.of(new Outage(System.nanoTime(), SLOW));
         store(batch);
         unanswered = Optional.empty();
         batch.removeIf(entry -> entry.stored.isDone());
         if (outage.isPresent()) {
           Thread.sleep(BETWEEN_TRIES);
+          waiting.drainTo(batch, MOST_IN_SEGMENT - batch.size());
         } else {
-          Optional.ofNullable(waiting.poll(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS))
-              .ifPresent(batch::add);
+          gather(batch);
         }
       }
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Takes entries until one of them may wait no longer, or it is time to look at the store. */
+  private void gather(List<WaitingEntry> batch) throws InterruptedException {
+    long began = System.nanoTime();
+    long pause = BETWEEN_LOOKS.toNanos();
+    while (batch.size() < MOST_IN_SEGMENT) {
+      WaitingEntry next = waiting.poll(began + pause - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (next == null) {
+        return;
+      }
+      batch.add(next);
+      pause = Math.min(pause, pace.pauseNanos(next.tag, System.nanoTime()));
     }
   }
 
