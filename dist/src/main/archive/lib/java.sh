@@ -53,6 +53,7 @@ command_line() {
   shift 3
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
+  audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   esac
   case $options in
   *-XX:+Use*GC*) ;; # the JVM takes one collector only
@@ -69,7 +70,7 @@ command_line() {
     exec "$java_home/bin/java" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" "$@"
   fi
   case $command in
-  check | describe | runbooks) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
+  audit | check | describe | runbooks) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
   *) exec "$java_home/bin/java" "$@" ;; # loads other classes than most commands
   esac
   # Moved into place once it is whole: Java would never mend half a one.

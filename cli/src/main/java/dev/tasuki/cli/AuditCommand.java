@@ -39,7 +39,26 @@ final class AuditCommand extends JournalCommand {
           "review",
           "late-click",
           "refusal",
-          "codec");
+          "codec",
+          "schedule");
+
+  private static final List<String> OTHER_KINDS =
+      List.of(
+          "request",
+          "question",
+          "form",
+          "hold",
+          "intent",
+          "outcome",
+          "lost",
+          "probe",
+          "evidence",
+          "end",
+          "session",
+          "configuration",
+          "bundle",
+          "outage",
+          "dropped");
 
   /** Printed at once, so that a year needs little memory. */
   private static final int ROWS = 10_000;
@@ -95,9 +114,28 @@ final class AuditCommand extends JournalCommand {
             target,
             runbook,
             run);
+    refuseWhatFindsNothing(search);
     long count = search.in(store).gather(Gatherers.windowFixed(ROWS)).mapToLong(this::print).sum();
     terminal().complain(text("audit.count", count));
     return ExitCode.DONE;
+  }
+
+  /** An empty list would say that nothing happened. */
+  private void refuseWhatFindsNothing(JournalSearch search) {
+    List<String> known = Stream.concat(OF_PEOPLE.stream(), OTHER_KINDS.stream()).toList();
+    for (String kind : search.kinds()) {
+      if (!known.contains(kind)) {
+        throw new CliException(
+            ExitCode.WRONG_USAGE, text("audit.kind", kind, String.join(", ", known)));
+      }
+    }
+    if (!search.since().isBefore(search.until())) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE, text("audit.span", since.orElse("1970-01-01"), until.orElse("")));
+    }
+    if (!run.isEmpty() && run.split(":", -1).length < 3) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("audit.run", run));
+    }
   }
 
   /** Past {@link Terminal#print}, which would rewrite commands that people quoted. */

@@ -65,6 +65,28 @@ final class AuditCommandsTest {
   }
 
   @Test
+  void aSearchThatCanFindNothingIsRefused() {
+    assertThat(run("audit", "--kind", "start,decisions").err).contains("\"decisions\" is no kind");
+    assertThat(run("audit", "--since", "2026-10-01", "--until", "2026-10-01").err)
+        .contains("write the next day");
+    assertThat(run("audit", "--run", "7f3ak29q5d").code).isEqualTo(2);
+  }
+
+  @Test
+  void everyKindOfTheManualCanBeAskedFor() throws IOException {
+    List<String> kinds =
+        Files.readString(Path.of("../docs/journal.md"))
+            .split("\\| kind \\|", -1)[1]
+            .split("\n\n", -1)[0]
+            .lines()
+            .filter(row -> row.startsWith("| `"))
+            .map(row -> row.split("\\|", -1)[1].replaceAll("[` ]", ""))
+            .toList();
+    assertThat(kinds).contains("intent");
+    assertThat(run("audit", "--kind", String.join(",", kinds)).err).contains("Entries: 4");
+  }
+
+  @Test
   void whatIsNoJournalOrBundleIsNeverIntact(@TempDir Path empty) {
     assertThat(run("audit", "verify").code).isZero();
     assertThat(run("audit", "--journal", empty.toString(), "verify").code).isEqualTo(1);

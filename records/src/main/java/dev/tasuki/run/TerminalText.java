@@ -39,7 +39,12 @@ public final class TerminalText {
 
   /** How many columns of a terminal the text takes; East Asian wide characters take two. */
   public static int width(String text) {
-    return text.codePoints().map(TerminalText::width).sum();
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > '~') {
+        return text.codePoints().map(TerminalText::width).sum();
+      }
+    }
+    return text.length();
   }
 
   private static int width(int point) {

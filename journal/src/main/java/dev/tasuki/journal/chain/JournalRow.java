@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tasuki.journal.JournalEntry;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** An entry without its details, as an index has it. */
 public record JournalRow(
@@ -37,19 +36,11 @@ public record JournalRow(
         entry.text());
   }
 
-  /** From the segments themselves, up to the last one; only wanted lines are parsed. */
-  static List<JournalRow> ofVolume(
-      JournalStore store, long volume, long last, Predicate<String> wanted) {
+  /** Of a full volume, from the segments themselves. */
+  static List<JournalRow> ofVolume(JournalStore store, long volume) {
     return ReadAhead.segments(
-            store,
-            volume * JournalNames.VOLUME + 1,
-            Math.min(last, (volume + 1) * JournalNames.VOLUME))
-        .flatMap(
-            segment ->
-                of(
-                    segment.signed().head().segment(),
-                    segment.lines().stream().filter(wanted).map(StoredEntry::read).toList())
-                    .stream())
+            store, volume * JournalNames.VOLUME + 1, (volume + 1) * JournalNames.VOLUME)
+        .flatMap(segment -> of(segment.signed().head().segment(), segment.entries()).stream())
         .toList();
   }
 

@@ -31,6 +31,9 @@ public record JournalSearch(
   /** An entry is stored after it happened, unless clocks differ by more than this. */
   private static final Duration CLOCKS = Duration.ofDays(1);
 
+  /** Enough for the first line of an index. */
+  private static final int FIRST_LINE_BYTES = 32;
+
   /** All of one run. */
   public static JournalSearch ofRun(String run) {
     return new JournalSearch(Instant.EPOCH, Instant.MAX, List.of(), "", "", "", run);
@@ -50,7 +53,7 @@ public record JournalSearch(
                     // Nothing verifies an index of a volume that is not full.
                     .filter(_ -> volume < full)
                     .map(index -> candidates(volume, index))
-                    .orElseGet(() -> JournalRow.ofVolume(store, volume, last, this::namesKind)))
+                    .orElseGet(() -> withoutIndex(store, volume, last)))
         .flatMap(List::stream)
         .filter(this::fits);
   }
@@ -60,8 +63,7 @@ public record JournalSearch(
     long high = last / JournalNames.VOLUME;
     while (low < high) {
       long middle = (low + high) / 2;
-      Instant closed =
-          JournalSegment.read(store, (middle + 1) * JournalNames.VOLUME).signed().head().at();
+      Instant closed = SegmentSkim.read(store, (middle + 1) * JournalNames.VOLUME).storedAt();
       if (closed.plus(CLOCKS).isBefore(since)) {
         low = middle + 1;
       } else {
@@ -73,12 +75,13 @@ public record JournalSearch(
 
   /** Decodes only the lines in which a wanted word stands. */
   private List<JournalRow> candidates(long volume, byte[] index) {
-    String bytes = new String(index, ISO_8859_1);
     List<JournalRow> rows = new ArrayList<>();
     try {
-      if (Instant.ofEpochMilli(Long.parseLong(bytes, 0, bytes.indexOf('\n'), 10)).isAfter(until)) {
+      String first = new String(index, 0, Math.min(index.length, FIRST_LINE_BYTES), ISO_8859_1);
+      if (Instant.ofEpochMilli(Long.parseLong(first, 0, first.indexOf('\n'), 10)).isAfter(until)) {
         return rows;
       }
+      String bytes = new String(index, ISO_8859_1);
       String word = new String(word().getBytes(UTF_8), ISO_8859_1);
       for (int at = bytes.indexOf(word); at >= 0; ) {
         int start = bytes.lastIndexOf('\n', at) + 1;
@@ -97,6 +100,16 @@ public record JournalSearch(
     }
   }
 
+  private List<JournalRow> withoutIndex(JournalStore store, long volume, long last) {
+    return ReadAhead.of(
+            store,
+            volume * JournalNames.VOLUME + 1,
+            Math.min(last, (volume + 1) * JournalNames.VOLUME),
+            number -> SegmentSkim.read(store, number).rows(this::namesKind))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   private boolean namesKind(String line) {
     return kinds.isEmpty() || kinds.stream().anyMatch(line::contains);
   }
@@ -106,7 +119,7 @@ public record JournalSearch(
         + Stream.of(run, person, runbook, target)
             .filter(word -> !word.isEmpty())
             .findFirst()
-            .orElse("");
+            .orElse(kinds.size() == 1 ? kinds.getFirst() : "");
   }
 
   private boolean kindFits(String index, int lineStart) {

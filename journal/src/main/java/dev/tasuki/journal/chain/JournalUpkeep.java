@@ -61,8 +61,7 @@ final class JournalUpkeep {
       }
       for (long volume = first; volume < fullVolumes; volume++) {
         store.create(
-            JournalNames.index(volume),
-            JournalRow.index(JournalRow.ofVolume(store, volume, Long.MAX_VALUE, _ -> true)));
+            JournalNames.index(volume), JournalRow.index(JournalRow.ofVolume(store, volume)));
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn("an index of the journal is left for later; searches are slower meanwhile", e);

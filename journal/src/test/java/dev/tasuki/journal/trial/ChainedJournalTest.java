@@ -49,6 +49,66 @@ final class ChainedJournalTest {
   }
 
   @Test
+  void manyRunsShareSegmentsAndNoneGoesOnBeforeItsEntryIsStored() throws IOException {
+    try (Journal journal = sample.writer()) {
+      List<Boolean> stored =
+          IntStream.range(0, 400)
+              .boxed()
+              .gather(
+                  Gatherers.mapConcurrent(
+                      100,
+                      i -> {
+                        journal.append(entry("<" + i + ">").about("drain:prod:r" + i % 100, ""));
+                        return sample.created.stream().anyMatch(it -> it.contains("<" + i + ">"));
+                      }))
+              .toList();
+      assertThat(stored).containsOnly(true);
+      List<CompletableFuture<Void>> waiting;
+      synchronized (sample.created) {
+        waiting = IntStream.range(0, 100).mapToObj(i -> journal.report(entry("e" + i))).toList();
+      }
+      waiting.forEach(CompletableFuture::join);
+    }
+    assertThat(sample.created).filteredOn(it -> it.contains("\"text\":\"e")).hasSizeBetween(1, 2);
+    assertThat(sample.texts()).hasSize(500);
+    assertThat(sample.flaws()).isEmpty();
+  }
+
+  @Test
+  void aSearchReadsWhatWasWrittenWhateverItsDetailsAreNamed() throws IOException {
+    JournalEntry written =
+        JournalEntry.of(
+                "decision",
+                hour(1),
+                "花子",
+                "\"so\" \\ 🎌",
+                Map.of("person", "jiro", "entry", Map.of("kind", "start"), "number", List.of(7)))
+            .about("drain:prod:r", "gate");
+    try (Journal journal = sample.writer()) {
+      journal.append(written);
+    }
+    assertThat(JournalSearch.ofRun("").in(sample))
+        .containsExactly(
+            new JournalRow(
+                1,
+                1,
+                hour(1),
+                "decision",
+                "花子",
+                "prod",
+                "drain",
+                "drain:prod:r",
+                "gate",
+                written.text()));
+    String whole = Files.readString(sample.segment(1));
+    for (String damaged :
+        List.of("", whole.strip(), whole + "[]\n", whole + "\n", whole.replace("\"kind\":", ""))) {
+      Files.writeString(sample.segment(1), damaged);
+      assertThatThrownBy(sample::texts).hasMessage("segment 1 cannot be read");
+    }
+  }
+
+  @Test
   void neitherALostAnswerNorARestartStoresAnEntryTwice() throws IOException {
     sample.losesAnswer.set(true);
     try (Journal journal = sample.writer()) {
@@ -104,6 +164,8 @@ final class ChainedJournalTest {
         new JournalSearch(hour(930), hour(990), List.of("decision"), "花子", "prod-0", "drain", "");
     assertThat(search.in(sample).map(JournalRow::text)).containsExactly("花子 930", "花子 960");
     assertThat(JournalSearch.ofRun("drain:prod-0:r100").in(sample)).hasSize(1);
+    assertThat(new JournalSearch(hour(0), hour(1_004), List.of("start"), "", "", "", "").in(sample))
+        .hasSize(502);
     Files.writeString(sample.folder.resolve(JournalNames.index(2)), "0\n");
     assertThat(sample.texts()).hasSize(1_010);
     Path index = sample.folder.resolve(JournalNames.index(1));

@@ -7,8 +7,10 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.RunEntries;
+import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.bundle.EvidenceCheck;
+import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.payload.PayloadMemory;
@@ -138,6 +140,31 @@ final class EvidenceBundleTest {
             "heads.jsonl",
             text("heads.jsonl").replaceFirst("(?m)^.\"segment\":3,.*\n.*\n", "").getBytes(UTF_8));
     assertThat(flaws(bundle.parts())).contains("segment 4 does not follow the one before it");
+  }
+
+  @Test
+  void breakGlassIsAKindOfItsOwnWithItsReasonAndSignature() throws IOException {
+    DecisionRecord alone =
+        new DecisionRecord(
+            RUN,
+            "first",
+            "gate",
+            2,
+            "sha256:0",
+            HANAKO,
+            Verdict.APPROVE,
+            "nobody answers",
+            "alone",
+            AT,
+            "",
+            true);
+    try (Journal journal = sample.writer()) {
+      journal.append(entries.counted(starter.signer().sign(alone), "alone", List.of()));
+    }
+    JournalEntry stored = JournalSegment.read(sample, 7).entries().getFirst().entry();
+    assertThat(List.of(stored.kind(), stored.person(), stored.text()))
+        .containsExactly("break-glass", "hanako", "approve (nobody answers)");
+    assertThat(SignedEntries.verifiedKey(stored)).contains(starter.publicText());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.tasuki.journal.trial;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.chain.ChainedJournal;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A folder that can be away or lose an answer, and writers to it. */
@@ -28,6 +31,10 @@ final class SampleJournal implements JournalStore {
   final Path folder;
   final AtomicBoolean away = new AtomicBoolean();
   final AtomicBoolean losesAnswer = new AtomicBoolean();
+
+  /** All that was stored. Who holds its monitor keeps the store from answering. */
+  final List<String> created = new CopyOnWriteArrayList<>();
+
   volatile Instant now = BEGINNING;
   private final JournalStore store;
 
@@ -82,11 +89,16 @@ final class SampleJournal implements JournalStore {
     if (away.get()) {
       throw new IOException("away");
     }
-    boolean created = store.create(name, content);
+    boolean isNew = store.create(name, content);
+    synchronized (created) {
+      if (isNew) {
+        created.add(new String(content, UTF_8));
+      }
+    }
     if (losesAnswer.getAndSet(false)) {
       throw new IOException("no answer");
     }
-    return created;
+    return isNew;
   }
 
   @Override
