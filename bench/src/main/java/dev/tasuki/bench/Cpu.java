@@ -19,16 +19,26 @@ record Cpu(long process, Map<Long, Long> threads) {
       Pattern.compile("workflow-.*|(Workflow|Activity|Local Activity|LocalActivity) .*");
 
   static Cpu now() {
+    OperatingSystemMXBean system =
+        (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    Map<Long, Long> threads = byThread(WORKER);
+    return new Cpu(system.getProcessCpuTime(), threads);
+  }
+
+  /** Of the threads that are so named and have not ended. */
+  static long ofThreads(Pattern names) {
+    return byThread(names).values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static Map<Long, Long> byThread(Pattern names) {
     ThreadMXBean beans = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     Map<Long, Long> threads = new TreeMap<>();
     for (ThreadInfo thread : beans.getThreadInfo(beans.getAllThreadIds())) {
-      if (thread != null && WORKER.matcher(thread.getThreadName()).matches()) {
+      if (thread != null && names.matcher(thread.getThreadName()).matches()) {
         threads.put(thread.getThreadId(), beans.getThreadCpuTime(thread.getThreadId()));
       }
     }
-    OperatingSystemMXBean system =
-        (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-    return new Cpu(system.getProcessCpuTime(), threads);
+    return threads;
   }
 
   /** The worker's since an earlier moment; a thread that has ended since is not counted. */

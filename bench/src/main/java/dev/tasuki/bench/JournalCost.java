@@ -6,6 +6,7 @@ import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.signature.LineKey;
+import io.temporal.worker.WorkerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The same runs with and without a journal in a folder, in turns of which is first. */
 final class JournalCost {
+  private static final Pattern WRITER = Pattern.compile("tasuki-journal.*");
+
   private JournalCost() {}
 
   static Journal journal(JournalStore store, InstantSource clock) {
@@ -29,43 +34,78 @@ final class JournalCost {
             "bench", key, List.of(key.publicText()), true, Duration.ofSeconds(30), clock));
   }
 
-  /** All runs of a round are at once. One round before them warms up. */
+  /**
+   * All runs of a turn are at once. Each side keeps its worker and has a namespace of its own, so
+   * that no task goes to the poll of a worker that has ended.
+   */
   static String table(int rounds, int runs, Path folder, Optional<String> address)
       throws IOException {
     JournalStore store =
         new JournalFolder(Files.createTempDirectory(Files.createDirectories(folder), "journal"));
-    List<Double> without = new ArrayList<>();
-    List<Double> with = new ArrayList<>();
-    try (Journal journal = journal(store, InstantSource.system())) {
-      var _ = millis(journal, runs, address);
+    List<Segment.Cost> without = new ArrayList<>();
+    List<Segment.Cost> with = new ArrayList<>();
+    long warmSegments;
+    long writerNanos;
+    try (Journal journal = journal(store, InstantSource.system());
+        Stage off = new Stage(Journal.NONE, address, "without", limits());
+        Stage on = new Stage(journal, address, "with", limits())) {
+      var _ = turn(off, Math.ceilDiv(runs, 2));
+      var _ = turn(on, Math.ceilDiv(runs, 2));
+      warmSegments = store.lastSegment();
+      long before = Cpu.ofThreads(WRITER);
       for (int turn = 0; turn < rounds * 2; turn++) {
-        boolean on = turn % 4 == 0 || turn % 4 == 3;
-        (on ? with : without).add(millis(on ? journal : Journal.NONE, runs, address));
+        if (turn % 4 == 0 || turn % 4 == 3) {
+          with.add(turn(on, runs));
+        } else {
+          without.add(turn(off, runs));
+        }
       }
+      writerNanos = Cpu.ofThreads(WRITER) - before;
     }
-    List<Double> ratios =
-        IntStream.range(0, rounds).mapToObj(round -> with.get(round) / without.get(round)).toList();
-    double all = (rounds + 1.0) * runs;
+    double all = rounds * (double) runs;
+    long entries =
+        JournalSearch.ofRun("").in(store).filter(row -> row.segment() > warmSegments).count();
     return """
-        | %d at once | without | with a journal | × | entries a run | segments a run |
-        | --- | --- | --- | --- | --- | --- |
-        | latency, p50, ms | %s | %s | **%s** | %.1f | %.1f |
+        | %d at once | without | with a journal | × |
+        | --- | --- | --- | --- |
+        %s
+        %s
+        | entries a run | | %.1f | |
+        | segments a run | | %.1f | |
+        | CPU of the journal's threads for a run, ms | | %.2f | |
         """
         .formatted(
             runs,
-            Figures.of(without).text(),
-            Figures.of(with).text(),
-            Figures.of(ratios).text(),
-            JournalSearch.ofRun("").in(store).count() / all,
-            store.lastSegment() / all);
+            row("latency, p50, ms", Segment.Cost::whole, without, with),
+            row("CPU of the JVM for a run, ms", Segment.Cost::process, without, with),
+            entries / all,
+            (store.lastSegment() - warmSegments) / all,
+            writerNanos / 1e6 / all);
   }
 
-  private static double millis(Journal journal, int runs, Optional<String> address) {
+  /** Those of a real worker: who waits for the journal holds one of these places. */
+  private static WorkerOptions.Builder limits() {
+    return WorkerOptions.newBuilder()
+        .setMaxConcurrentActivityExecutionSize(50)
+        .setMaxConcurrentWorkflowTaskExecutionSize(20);
+  }
+
+  private static Segment.Cost turn(Stage stage, int runs) {
     System.gc();
-    try (Stage stage = new Stage(journal, address)) {
-      return new Segment(stage, new ByRunbook("runbook", BenchRunbooks.changing()))
-          .measure(UUID.randomUUID().toString(), runs, runs)
-          .whole();
-    }
+    return new Segment(stage, new ByRunbook("runbook", BenchRunbooks.changing()))
+        .measure(UUID.randomUUID().toString(), runs, runs);
+  }
+
+  private static String row(
+      String what,
+      Function<Segment.Cost, Double> figure,
+      List<Segment.Cost> without,
+      List<Segment.Cost> with) {
+    List<Double> off = without.stream().map(figure).toList();
+    List<Double> on = with.stream().map(figure).toList();
+    List<Double> ratios =
+        IntStream.range(0, on.size()).mapToObj(round -> on.get(round) / off.get(round)).toList();
+    return "| %s | %s | %s | **%s** |"
+        .formatted(what, Figures.of(off).text(), Figures.of(on).text(), Figures.of(ratios).text());
   }
 }

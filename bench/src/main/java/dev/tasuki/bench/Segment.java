@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Many runs of one variant, so many at once, each approved as soon as it asks. */
 final class Segment {
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long PATIENCE_SECONDS = 600;
 
   private final Stage stage;
   private final ComparedWorkflow variant;

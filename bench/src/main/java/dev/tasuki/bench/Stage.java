@@ -26,17 +26,17 @@ final class Stage implements AutoCloseable {
   private final TestWorkflowEnvironment server;
 
   Stage() {
-    this(Journal.NONE, Optional.empty());
+    this(Journal.NONE, Optional.empty(), "default", WorkerOptions.newBuilder());
   }
 
   /** With a journal, and on a real server if its address is given. */
-  Stage(Journal journal, Optional<String> address) {
+  Stage(Journal journal, Optional<String> address, String namespace, WorkerOptions.Builder limits) {
     TestEnvironmentOptions.Builder options =
         TestEnvironmentOptions.newBuilder()
             .setUseTimeskipping(false)
             .setWorkflowClientOptions(
                 WorkflowClientOptions.newBuilder()
-                    .setNamespace("default")
+                    .setNamespace(namespace)
                     .setDataConverter(TasukiData.converter())
                     .build())
             .setWorkerFactoryOptions(
@@ -47,8 +47,7 @@ final class Stage implements AutoCloseable {
     server = TestWorkflowEnvironment.newInstance(options.build());
     Worker worker =
         server.newWorker(
-            TaskQueues.DEFAULT,
-            WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(30_000).build());
+            TaskQueues.DEFAULT, limits.setDefaultDeadlockDetectionTimeout(30_000).build());
     RunbookWorkflow.register(
         worker, KEYS.verifier(), RunWatcher.NOBODY, journal, Locale.ENGLISH, ZoneOffset.UTC);
     worker.registerWorkflowImplementationTypes(HandWrittenWorkflow.class);
