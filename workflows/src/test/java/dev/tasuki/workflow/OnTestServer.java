@@ -1,6 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.LockRequest;
+import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.FairLock;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
@@ -34,6 +35,7 @@ import io.temporal.worker.WorkerOptions;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -80,7 +82,7 @@ abstract class OnTestServer {
   }
 
   final void work() {
-    register(temporal.newWorker(TaskQueues.DEFAULT, PATIENT), KEYS.verifier())
+    register(temporal.newWorker(TaskQueues.DEFAULT, PATIENT), KEYS.verifier(), journal())
         .registerActivitiesImplementations(hands);
     hands.locksBy(this::carry);
     temporal.start();
@@ -91,8 +93,13 @@ abstract class OnTestServer {
     temporal.close();
   }
 
-  private static Worker register(Worker worker, Verifier verifier) {
-    RunbookWorkflow.register(worker, verifier);
+  Journal journal() {
+    return Journal.NONE;
+  }
+
+  private static Worker register(Worker worker, Verifier verifier, Journal journal) {
+    RunbookWorkflow.register(
+        worker, verifier, RunWatcher.NOBODY, journal, Locale.ENGLISH, ZoneOffset.UTC);
     worker.registerWorkflowImplementationTypes(LastNews.class);
     FairLock.register(worker, Locale.ENGLISH);
     worker.registerActivitiesImplementations(new TestWatch());
@@ -225,7 +232,8 @@ abstract class OnTestServer {
     try (other) {
       WorkflowReplayer.replayWorkflowExecution(
           WorkflowExecutionHistory.fromJson(history.toJson(false), id),
-          register(other.newWorker("replay", PATIENT), new Verifier(new TreeMap<>())));
+          register(
+              other.newWorker("replay", PATIENT), new Verifier(new TreeMap<>()), Journal.NONE));
     }
   }
 

@@ -9,21 +9,28 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.library.Bundle;
 import dev.tasuki.library.BundleFile;
 import dev.tasuki.library.BundleOrigin;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.starter.audit.StarterJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,6 +140,37 @@ class LibraryRunbooksTest {
       assertThat(runbooks.bundleInForce()).isEqualTo(runbooks.get("mine").bundle());
       assertThat(runbooks.bundleRefused()).isEmpty();
     }
+  }
+
+  @Test
+  void eachBundleThatComesIntoForceIsJournalled() throws IOException {
+    List<JournalEntry> written = new CopyOnWriteArrayList<>();
+    Journal journal =
+        new Journal() {
+          @Override
+          public void append(List<JournalEntry> entries) {
+            written.addAll(entries);
+          }
+
+          @Override
+          public CompletableFuture<Void> report(JournalEntry entry) {
+            written.add(entry);
+            return CompletableFuture.allOf();
+          }
+        };
+    lay(bundle("first", REVIEWER, runbook("mine", "Mine")));
+    try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), OFTEN)) {
+      StarterJournal.watch(runbooks, journal, InstantSource.system());
+      await(() -> !written.isEmpty());
+      lay(bundle("second", REVIEWER, runbook("yours", "Yours")));
+      await(() -> written.size() > 1);
+    }
+    assertThat(written).extracting(JournalEntry::kind).containsOnly("bundle");
+    assertThat(written)
+        .map(
+            entry ->
+                ((BundleOrigin) Objects.requireNonNull(entry.details().get("bundle"))).commit())
+        .containsExactly("first", "second");
   }
 
   @Test
