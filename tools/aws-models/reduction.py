@@ -27,7 +27,7 @@ RENAMED = {
     "sns AddPermissionInput ActionName": "ActionNames",
 }
 
-# Members that the SDK has, but cannot send.
+# Members that the SDK has, but cannot send or read.
 UNSENDABLE = {
     # They need SigV4a, and so a native library.
     "events PutEventsRequest EndpointId",
@@ -36,6 +36,13 @@ UNSENDABLE = {
     # A map in botocore, a list of maps in the SDK.
     "health EntityFilter tags",
     "health EventFilter tags",
+    # They stand in the body of a GET, which the SDK's HTTP client leaves out.
+    "efs DescribeAccountPreferencesRequest MaxResults",
+    "efs DescribeAccountPreferencesRequest NextToken",
+    "opensearch DescribeDomainAutoTunesRequest MaxResults",
+    "opensearch DescribeDomainAutoTunesRequest NextToken",
+    # The SDK looks for it under another spelling than AWS sends.
+    "guardduty Ec2LaunchTemplate Version",
 }
 
 # Optional in the model, but with this SDK nothing else names what is to be changed.

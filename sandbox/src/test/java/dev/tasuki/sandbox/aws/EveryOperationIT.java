@@ -47,33 +47,21 @@ final class EveryOperationIT {
   /** Below this, only what is required is given: some shapes have millions of paths. */
   private static final int DEPTH = 5;
 
-  /** Operations that are sent, and the flaw that each may then show. */
-  private static final Map<String, String> KNOWN =
+  /** The checksums that the SDK verifies, of what this test sends. */
+  private static final String SENT =
+      "MD5OfMessageBody: 1a79a4d60de6718e8e5b326e338ae533, MD5OfMessageAttributes: f473a8b7652ecd601a939638db727a34";
+
+  /** What the stand-in cannot make up: checksums, and a token of a page that nothing follows. */
+  private static final Map<String, String> GIVEN =
       Map.of(
-          // botocore's newer model has another route, place of parameters, or spelling than the
-          // SDK's.
-          "sesv2 ListConfigurationSets",
-          "does not play",
-          "sesv2 ListEmailIdentities",
-          "does not play",
-          "sesv2 PutEmailIdentityDkimSigningAttributes",
-          "does not play",
-          "efs DescribeAccountPreferences",
-          "values that arrived",
-          "opensearch DescribeDomainAutoTunes",
-          "values that arrived",
-          "guardduty GetFindings",
-          ": [\"findings.service.detection.sequence.resources.data.ec2LaunchTemplate.version\"]",
-          // The stand-in gives no next page; the catalogue pages ListObjectsV2 only.
-          "s3 ListObjects",
-          ": [\"nextMarker\"]",
-          // The SDK refuses the checksums that the stand-in makes up.
-          "sqs ReceiveMessage",
-          "no readable answer",
-          "sqs SendMessage",
-          "no readable answer",
-          "sqs SendMessageBatch",
-          "no readable answer");
+          "s3:ListObjects",
+          "{ NextMarker: text }",
+          "sqs:SendMessage",
+          "{ " + SENT + " }",
+          "sqs:SendMessageBatch",
+          "{ Successful: [{ Id: example, " + SENT + " }] }",
+          "sqs:ReceiveMessage",
+          "{ Messages: [{ MD5OfBody: 1cb251ec0d568de6a929b520c4aed8d1, MD5OfMessageAttributes: af9f4e2fef26d93bb9280986cebce944 }] }");
 
   @AutoClose private static final AwsStandIn AWS = AwsStandIns.alone();
   private static final AtomicInteger WALKED = new AtomicInteger();
@@ -109,11 +97,7 @@ final class EveryOperationIT {
       try {
         walk(service, service.operation(operation));
       } catch (RuntimeException | AssertionError e) {
-        String flaw = e.toString().replaceAll("\\s+", " ");
-        String known = KNOWN.get(name + " " + operation);
-        if (known == null || !flaw.contains(known)) {
-          flaws.add(operation + ": " + ShortText.of(flaw, 300));
-        }
+        flaws.add(operation + ": " + ShortText.of(e.toString().replaceAll("\\s+", " "), 300));
       }
     }
     assertThat(flaws).isEmpty();
@@ -127,6 +111,11 @@ final class EveryOperationIT {
     }
     AWS.reset();
     AWS.answerEverything();
+    String name = service.name() + ":" + operation.name();
+    if (GIVEN.containsKey(name)) {
+      AWS.play(
+          "answers: [{ operation: %s, fill: true, answer: %s }]".formatted(name, GIVEN.get(name)));
+    }
     Map<String, Object> params = structure(service, operation.input(), 0);
     AwsAnswer answer =
         CALLS.read(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class WireService {
 
   private Map<String, WireOperation> readOperations() {
     try (JsonParser parser = open()) {
-      JsonNode model = JSON.readTree(parser);
+      JsonNode model = asTheSdkHasIt(JSON.readTree(parser));
       dropDocumentation(model);
       Path file = folder.resolve("paginators-1.json");
       JsonNode pagers =
@@ -93,6 +94,13 @@ final class WireService {
       return all;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the model in " + folder, e);
+    }
+  }
+
+  /** botocore is newer than the SDK, and has moved a few routes. A file moves them back. */
+  private JsonNode asTheSdkHasIt(JsonNode model) throws IOException {
+    try (InputStream older = WireService.class.getResourceAsStream(name + ".json")) {
+      return older == null ? model : MemberTrees.merge(model, JSON.readTree(older));
     }
   }
 
