@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 public final class AwsStep {
   private static final String SENT = "sent";
   private static final int MOST_ITEMS = 10_000;
+  private static final int MOST_IDS = 200;
   private static final long LONGEST_PAUSE_SECONDS = 15;
 
   private final AwsCalls aws;
@@ -37,6 +38,7 @@ public final class AwsStep {
   private final InstantSource clock;
   private final Instant began;
   private final List<BooleanSupplier> planned = new ArrayList<>();
+  private final List<String> readIds = new ArrayList<>();
 
   AwsStep(AwsCalls aws, Attempt attempt, InstantSource clock) {
     this.aws = aws;
@@ -60,7 +62,16 @@ public final class AwsStep {
   }
 
   public AwsAnswer read(AwsCall call) {
-    return aws.read(attempt, call);
+    AwsAnswer answer = aws.read(attempt, call);
+    if (!answer.requestId().isEmpty() && readIds.size() < MOST_IDS) {
+      readIds.add(answer.requestId());
+    }
+    return answer;
+  }
+
+  /** AWS's ids of the first 200 requests that {@link #read} has sent. */
+  public List<String> readIds() {
+    return List.copyOf(readIds);
   }
 
   /** Empty where AWS answers with one of these codes. */

@@ -14,18 +14,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Answers of AWS as a runbook sees them: without secrets, and with every field of their type. */
 final class RunbookAnswers {
+  private static final Pattern LOGIN_HEADER =
+      Pattern.compile("(?i).*(auth|cookie|token|secret|session|signature|key).*");
+
   private RunbookAnswers() {}
 
   static SortedMap<String, Object> json(
       AwsCall call, Map<String, Object> answer, List<String> requestIds) {
     SortedMap<String, Object> shown = ShapedValues.withoutSecrets(call, answer);
+    if (call.toString().equals("wafv2 GetSampledRequests")) {
+      shown.replaceAll((_, value) -> withoutLogins(value));
+    }
     makeReadable(call, shown);
     shown.put("requestIds", requestIds.stream().filter(id -> !id.isEmpty()).toList());
     // No constants: a field of AWS that is named "service" or "operation" is not the input.
     return Json.tree(AnswerCompletion.complete(type(call), new TreeMap<>(), shown).answer());
+  }
+
+  /**
+   * The table cannot say this: only its name tells a visitor's cookie from the user agent, which
+   * responders need.
+   */
+  private static Object withoutLogins(Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      SortedMap<String, Object> kept = new TreeMap<>();
+      fields.forEach((name, field) -> kept.put(name.toString(), withoutLogins(field)));
+      if (kept.get("name") instanceof String header && LOGIN_HEADER.matcher(header).matches()) {
+        kept.replace("value", "***");
+      }
+      return kept;
+    }
+    return value instanceof List<?> items
+        ? items.stream().map(RunbookAnswers::withoutLogins).toList()
+        : value;
   }
 
   /** Expressions can neither decode Base64 nor sort structures. */

@@ -107,6 +107,31 @@ class CallAwsHandTest {
   }
 
   @Test
+  void headersThatLetSomebodyInAreRemovedFromAnswers() {
+    aws.then(
+        200,
+        "{'SampledRequests':[{'Request':{'Headers':[{'Name':'Cookie','Value':'hush'},"
+            + "{'Name':'authorization','Value':'hush'},{'Name':'User-Agent','Value':'seen'}]}}]}");
+    assertThat(act(input("wafv2", "GetSampledRequests", Map.of())))
+        .contains("Cookie", "seen")
+        .doesNotContain("hush");
+    aws.then(200, "{'httpMethod':'seen','requestParameters':{'x-api-key':'hush'}}");
+    Map<String, Object> method = Map.of("restApiId", "a", "resourceId", "b", "httpMethod", "GET");
+    assertThat(act(input("apigateway", "GetIntegration", method)))
+        .contains("seen")
+        .doesNotContain("hush");
+    aws.then(200, "{'items':[{'description':'seen','requestParameters':{'x-api-key':'hush'}}]}");
+    assertThat(act(input("apigatewayv2", "GetIntegrations", Map.of("apiId", "a"))))
+        .contains("seen")
+        .doesNotContain("hush");
+    aws.then(
+        200, "{'Targets':[{'Id':'seen','HttpParameters':{'QueryStringParameters':{'k':'hush'}}}]}");
+    assertThat(act(input("events", "ListTargetsByRule", Map.of("rule", "a"))))
+        .contains("seen")
+        .doesNotContain("hush");
+  }
+
+  @Test
   void onlyAListedSecretIsSentAndNoErrorQuotesIt() {
     Function<String, Input> put =
         name ->

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,13 @@ class InterruptedAwsActionsIT {
     assertThat(answer.changed()).as("counts as a change").isEqualTo(row.has("changes"));
     assertThat(account.filled(answer.output()))
         .containsAllEntriesOf(account.filled(row.map("output")));
+    if (!row.has("changes") && row.has("may-repeat")) {
+      assertThat(answer.output().get("requestIds"))
+          .asInstanceOf(InstanceOfAssertFactories.LIST)
+          .as("the ids of a query's start and of the looks at it")
+          .hasSizeGreaterThan(1)
+          .doesNotHaveDuplicates();
+    }
   }
 
   private static void assertSent(ActionRow row, InterruptedStep step) {

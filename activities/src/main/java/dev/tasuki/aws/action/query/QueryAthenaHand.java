@@ -65,7 +65,8 @@ public final class QueryAthenaHand implements ReadingHand<Input, QueryRows> {
         rows.stream().limit(MOST_ROWS).map(row -> row(columns, row.items("data"))).toList(),
         Math.max(counted, rows.size()),
         cut,
-        end.number("queryExecution.statistics.dataScannedInBytes"));
+        end.number("queryExecution.statistics.dataScannedInBytes"),
+        step.readIds());
   }
 
   private static String start(Input input, AwsStep step) {

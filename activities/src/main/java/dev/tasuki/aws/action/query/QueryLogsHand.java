@@ -56,7 +56,8 @@ public final class QueryLogsHand implements ReadingHand<Input, QueryRows> {
         rows.stream().limit(input.limit()).map(QueryLogsHand::row).toList(),
         rows.size(),
         rows.size() > input.limit(),
-        end.number("statistics.bytesScanned"));
+        end.number("statistics.bytesScanned"),
+        step.readIds());
   }
 
   private static Map<String, String> row(Object cells) {

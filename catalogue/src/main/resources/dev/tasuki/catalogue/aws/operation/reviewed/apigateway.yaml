@@ -4,6 +4,8 @@ secret:
   - UsagePlanKey.value
   - ImportApiKeysRequest.body
   - Stage.variables
+  # The fixed headers that a back end gets, such as its key.
+  - Integration.requestParameters
   - "TestInvoke*Response.log"
   - TestInvokeMethodResponse.headers
   - TestInvokeMethodResponse.multiValueHeaders

@@ -1,5 +1,5 @@
 reads: [ExportApi]
-secret: [Stage.stageVariables, "*Response.stageVariables"]
+secret: [Stage.stageVariables, "*Response.stageVariables", Integration.requestParameters, "*IntegrationResult.requestParameters"]
 looks:
   stage: { by: GetStage, with: { apiId: "${params.apiId}", stageName: "${params.stageName}" } }
 changes:

@@ -1,5 +1,5 @@
 reads: [TestEventPattern]
-secret: [HttpParameters.headerParameters]
+secret: [HttpParameters.headerParameters, HttpParameters.queryStringParameters]
 looks:
   rule: { by: DescribeRule, with: { name: "${params.name}", eventBusName: "${params.?eventBusName}" } }
   replay: { by: DescribeReplay, with: { replayName: "${params.replayName}" }, absent: [ResourceNotFoundException] }
