@@ -6,7 +6,6 @@ import static dev.tasuki.sandbox.systems.PlayedRequest.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.standin.Content;
 import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,17 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** PagerDuty with one service. A key joins its open incident; after a resolve it opens another. */
 final class PlayedPager {
-  private static final int EVENTS_A_MINUTE = 120;
   private static final Map<String, String> ON_CALL = Map.of("summary", "Hanako Yamada");
 
   private final String token;
   private final List<Incident> incidents = new ArrayList<>();
-  private final List<Instant> events = new ArrayList<>();
 
   private record Incident(String key, ObjectNode shown, List<Object> log) {}
 
@@ -34,15 +30,6 @@ final class PlayedPager {
 
   Response answer(PlayedRequest request) {
     if (request.is("POST /v2/enqueue")) {
-      events.removeIf(at -> at.isBefore(Instant.now().minusSeconds(60)));
-      if (events.size() >= EVENTS_A_MINUTE) {
-        return new Response(
-            429,
-            "text/plain",
-            Content.of("too many events"),
-            new TreeMap<>(Map.of("Retry-After", "60")));
-      }
-      events.add(Instant.now());
       return event(request, request.body());
     }
     request.expectHeader("authorization", "Token token=" + token, 401);

@@ -10,6 +10,7 @@ import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
 import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
 import dev.tasuki.sandbox.standin.Moment;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class SystemsStandIn implements AutoCloseable {
   private final PlayedJira jiraDataCenter = new PlayedJira(false, "SEC", token);
   private final PlayedIssues issues = new PlayedIssues();
   private final PlayedPipelines pipelines = new PlayedPipelines();
+  private final RateLimits limits;
   private final LoopbackHttp http;
   private volatile Fault fault = (_, usual) -> Optional.of(usual.get());
 
@@ -42,6 +44,12 @@ public final class SystemsStandIn implements AutoCloseable {
 
   /** Starts serving, on a free port. */
   public SystemsStandIn() {
+    this(InstantSource.system());
+  }
+
+  /** The same, whose rate limits go by this clock. */
+  SystemsStandIn(InstantSource clock) {
+    limits = new RateLimits(clock);
     http = LoopbackHttp.start(Ports.free(), this::answer);
   }
 
@@ -103,6 +111,10 @@ public final class SystemsStandIn implements AutoCloseable {
   }
 
   private synchronized Response play(PlayedRequest request) {
+    Optional<Response> tooMany = limits.refusal(request);
+    if (tooMany.isPresent()) {
+      return tooMany.get();
+    }
     try {
       return switch (request.system()) {
         case "alerts" -> alertmanager.answer(request);

@@ -1,16 +1,10 @@
 package dev.tasuki.sandbox.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.tasuki.catalogue.people.PagerEvent;
 import dev.tasuki.catalogue.people.PagerIncident;
-import dev.tasuki.outbound.SystemFailure;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.standin.Moment;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -64,16 +58,5 @@ final class PagerHandsTest {
     on.answer(request -> request.method().equals("GET"), 503, "");
     send("step", "trigger");
     assertThat(on.effects()).containsExactly("page");
-  }
-
-  @Test
-  void aStormIsToldHowLongToWait() {
-    SystemFailure failure =
-        catchThrowableOfType(
-            SystemFailure.class,
-            () -> IntStream.range(0, 1_000).forEach(i -> send("step" + i, "trigger")));
-    assertThat(failure.how())
-        .extracting("code", "retryAfter")
-        .containsExactly(RunbookError.TARGET_THROTTLED, Optional.of(Duration.ofMinutes(1)));
   }
 }

@@ -31,6 +31,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,10 @@ final class SystemsFixture implements AutoCloseable {
         prod: { id: "123456789012", regions: [eu-west-1], endpoint: "PLAYED/aws/", access-key-id: "env:ID", secret-access-key: "env:TOKEN" }
       """;
 
-  final SystemsStandIn played = new SystemsStandIn();
+  /** The time by which rate limits go. */
+  volatile Instant now = Instant.EPOCH;
+
+  final SystemsStandIn played = new SystemsStandIn(() -> now);
   final SystemAttempt attempt = new SystemAttempt();
   private final Secrets secrets =
       Secrets.of(Map.of("TOKEN", played.token(), "ID", "AKIATEST", "WRONG", "planted-wrong-token"));
