@@ -4,34 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Lineage;
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.probe.SqlProbe;
-import dev.tasuki.configuration.ProbeSettings;
-import dev.tasuki.configuration.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
-import dev.tasuki.configuration.Secrets;
-import dev.tasuki.outbound.AddressGuard;
-import dev.tasuki.probe.ProbeHosts;
-import dev.tasuki.probe.ProbeSecrets;
-import dev.tasuki.probe.SqlProbeHand;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.sandbox.process.Await;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,31 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hand of {@code sql.probe} on a real PostgreSQL. */
 final class SqlProbeIT {
-  private static final Duration AMPLE = Duration.ofSeconds(15);
-  private static final String LOGIN = "probe:" + LocalPostgres.PASSWORD;
-
   @AutoClose private static LocalPostgres postgres;
 
-  private String host = "127.0.0.1";
-  private String database = "postgres";
-  private String login = LOGIN;
-  private DatabaseTls tls = DatabaseTls.VERIFY;
-  private boolean trusted = true;
-  private Duration timeout = AMPLE;
-  private boolean write;
-
-  private record Reading(ActionCall call, Map<String, Object> lastProgress) implements Attempt {
-    @Override
-    public void fence() {
-      throw new AssertionError("a probe changes nothing");
-    }
-
-    @Override
-    public void progress(Map<String, Object> progress) {}
-
-    @Override
-    public void pause(Duration duration) {}
-  }
+  private ProbedDatabase on;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
@@ -78,50 +39,15 @@ final class SqlProbeIT {
         """);
   }
 
+  @BeforeEach
+  void reset() {
+    on =
+        new ProbedDatabase(
+            "postgres", postgres.port, postgres.certificate, "postgres", LocalPostgres.PASSWORD);
+  }
+
   private SqlProbe.Output probe(String query) {
-    AllowedHosts allowed =
-        new AllowedHosts(
-            List.of(host),
-            List.of(postgres.port),
-            Optional.of(postgres.certificate).filter(_ -> trusted),
-            List.of("secret:env/DB"),
-            "",
-            tls,
-            Optional.of("tasuki_probe"));
-    ActionCall call =
-        new ActionCall(
-            new TreeMap<>(),
-            Target.none(),
-            new RunReference("run", "run-1", "probe"),
-            Mode.EXECUTE,
-            "ask",
-            1,
-            1,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            new Lineage(Optional.empty(), Instant.EPOCH),
-            List.of());
-    SqlProbe.Output output =
-        new SqlProbeHand(
-                new ProbeHosts(
-                    new ProbeSettings(List.of(allowed), new TreeMap<>()),
-                    new AddressGuard(true, _ -> List.of(InetAddress.getLoopbackAddress()))),
-                new ProbeSecrets(Secrets.of(Map.of("DB", login)), SdkCalls.NONE))
-            .read(
-                new SqlProbe.Input(
-                    "postgres",
-                    host,
-                    postgres.port,
-                    database,
-                    "secret:env/DB",
-                    query,
-                    write,
-                    timeout),
-                new Reading(call, Map.of()));
-    assertThat(output.toString()).doesNotContain(LocalPostgres.PASSWORD);
-    return output;
+    return on.ask(query);
   }
 
   private void assertUnchanged() {
@@ -178,7 +104,7 @@ final class SqlProbeIT {
         "select 1 into other"
       })
   void aWriteWithinAQueryIsRefusedByTheDatabaseEvenWithWrite(String query) {
-    write = true;
+    on.write = true;
     assertThat(probe(query).error()).contains("read-only transaction");
     assertUnchanged();
   }
@@ -191,12 +117,12 @@ final class SqlProbeIT {
 
   @Test
   void aWriteLeavesNoRowAndTellsAReadOnlyDatabase() throws SQLException {
-    write = true;
+    on.write = true;
     assertThat(probe("select 1").writable()).isTrue();
     assertUnchanged();
     postgres.execute("create database replica template postgres");
     postgres.execute("alter database replica set default_transaction_read_only = on");
-    database = "replica";
+    on.database = "replica";
     assertThat(probe("select 1 a"))
         .extracting("ok", "writable", "rows")
         .containsExactly(false, false, List.of(Map.of("a", "1")));
@@ -204,10 +130,10 @@ final class SqlProbeIT {
 
   @Test
   void aSlowQueryEndsOnTheServerToo() {
-    timeout = Duration.ofSeconds(3);
+    on.timeout = Duration.ofSeconds(3);
     assertThat(probe("select pg_sleep(600)").error())
         .containsPattern("statement timeout|timed out");
-    timeout = AMPLE;
+    on.timeout = ProbedDatabase.AMPLE;
     assertThat(
             Await.until(
                 Duration.ofMinutes(1),
@@ -221,22 +147,22 @@ final class SqlProbeIT {
   @Test
   void nameAndAuthorityAreVerifiedUnlessTheConfigurationSaysOtherwise() {
     String encrypted = "select ssl from pg_stat_ssl where pid = pg_backend_pid()";
-    host = "localhost";
+    on.host = "localhost";
     assertThat(probe(encrypted).error()).contains("could not be verified");
-    host = "127.0.0.1";
-    trusted = false;
+    on.host = "127.0.0.1";
+    on.trusted = false;
     assertThat(probe(encrypted).error()).contains("certification path");
-    tls = DatabaseTls.ENCRYPT;
+    on.tls = DatabaseTls.ENCRYPT;
     assertThat(probe(encrypted).rows()).containsExactly(Map.of("ssl", "t"));
-    tls = DatabaseTls.NONE;
+    on.tls = DatabaseTls.NONE;
     assertThat(probe(encrypted).rows()).containsExactly(Map.of("ssl", "f"));
   }
 
   @Test
   void aWrongPasswordIsAnAnswerAndABrokenSecretIsNotQuoted() {
-    login = LOGIN + "2";
+    on.login += "2";
     assertThat(probe("select 1").error()).contains("authentication failed");
-    login = "{\"password\": " + LocalPostgres.PASSWORD;
+    on.login = "{\"password\": " + LocalPostgres.PASSWORD;
     assertThatThrownBy(() -> probe("select 1"))
         .hasNoCause()
         .hasMessageContaining("is no login")

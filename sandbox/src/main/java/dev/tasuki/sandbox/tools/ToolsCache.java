@@ -202,15 +202,24 @@ public final class ToolsCache {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
   public Path fetchPostgresql() {
-    Path fetch = home.resolve("tools").resolve("postgresql").resolve("fetch");
+    return fetchedByScript("postgresql", "PostgreSQL");
+  }
+
+  /** Likewise MariaDB: a folder with {@code mariadbd} and {@code lib}. */
+  public Path fetchMariadb() {
+    return fetchedByScript("mariadb", "MariaDB");
+  }
+
+  private Path fetchedByScript(String name, String title) {
+    Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
     return cache.of(
-        "postgresql",
+        name,
         List.of(fetch),
         ready ->
             Command.run(
                 List.of(fetch.toString(), ready.toString()),
                 environment,
-                "fetch PostgreSQL (as root, apt-get update may help)",
+                "fetch " + title + " (as root, apt-get update may help)",
                 progress));
   }
 

@@ -1,0 +1,108 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Lineage;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.aws.sdk.SdkCalls;
+import dev.tasuki.catalogue.probe.SqlProbe;
+import dev.tasuki.configuration.ProbeSettings;
+import dev.tasuki.configuration.ProbeSettings.AllowedHosts;
+import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.outbound.AddressGuard;
+import dev.tasuki.probe.ProbeHosts;
+import dev.tasuki.probe.ProbeSecrets;
+import dev.tasuki.probe.SqlProbeHand;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The hand of {@code sql.probe} on a database of this machine, with what a test may vary. */
+final class ProbedDatabase {
+  static final Duration AMPLE = Duration.ofSeconds(15);
+
+  private final String engine;
+  private final int port;
+  private final Path certificate;
+  private final String password;
+
+  String host = "127.0.0.1";
+  String database;
+  String login;
+  DatabaseTls tls = DatabaseTls.VERIFY;
+  boolean trusted = true;
+  Duration timeout = AMPLE;
+  boolean write;
+
+  private record Reading(ActionCall call, Map<String, Object> lastProgress) implements Attempt {
+    @Override
+    public void fence() {
+      throw new AssertionError("a probe changes nothing");
+    }
+
+    @Override
+    public void progress(Map<String, Object> progress) {}
+
+    @Override
+    public void pause(Duration duration) {}
+  }
+
+  /** Its user is {@code probe}. */
+  ProbedDatabase(String engine, int port, Path certificate, String database, String password) {
+    this.engine = engine;
+    this.port = port;
+    this.certificate = certificate;
+    this.password = password;
+    this.database = database;
+    this.login = "probe:" + password;
+  }
+
+  SqlProbe.Output ask(String query) {
+    AllowedHosts allowed =
+        new AllowedHosts(
+            List.of(host),
+            List.of(port),
+            Optional.of(certificate).filter(_ -> trusted),
+            List.of("secret:env/DB"),
+            "",
+            tls,
+            Optional.of("tasuki_probe"));
+    ActionCall call =
+        new ActionCall(
+            new TreeMap<>(),
+            Target.none(),
+            new RunReference("run", "run-1", "probe"),
+            Mode.EXECUTE,
+            "ask",
+            1,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            new Lineage(Optional.empty(), Instant.EPOCH),
+            List.of());
+    SqlProbe.Output output =
+        new SqlProbeHand(
+                new ProbeHosts(
+                    new ProbeSettings(List.of(allowed), new TreeMap<>()),
+                    new AddressGuard(true, _ -> List.of(InetAddress.getLoopbackAddress()))),
+                new ProbeSecrets(Secrets.of(Map.of("DB", login)), SdkCalls.NONE))
+            .read(
+                new SqlProbe.Input(
+                    engine, host, port, database, "secret:env/DB", query, write, timeout),
+                new Reading(call, Map.of()));
+    assertThat(output.toString()).doesNotContain(password);
+    return output;
+  }
+}
