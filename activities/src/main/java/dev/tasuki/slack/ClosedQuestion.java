@@ -15,7 +15,6 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +91,7 @@ final class ClosedQuestion {
     return view.answers().stream()
         .filter(answer -> answer.path().equals(key.gate()))
         .filter(answer -> answer.revision() == key.revision())
-        .filter(answer -> !answer.what().equals(RunView.Answered.ANSWER))
+        .filter(RunView.Answered::atGate)
         .limit(MOST_ANSWERS)
         .toList();
   }
@@ -107,7 +106,11 @@ final class ClosedQuestion {
     }
     boolean askedAgain =
         view.questions().stream()
-            .anyMatch(q -> q.gate().equals(key.gate()) && q.revision() > key.revision());
+                .anyMatch(q -> q.gate().equals(key.gate()) && q.revision() > key.revision())
+            || view.answers().stream()
+                .anyMatch(
+                    a ->
+                        a.atGate() && a.path().equals(key.gate()) && a.revision() > key.revision());
     if (askedAgain) {
       return "asked-again";
     }
@@ -119,19 +122,7 @@ final class ClosedQuestion {
     if (expired) {
       return "held";
     }
-    return view.steps().stream()
-        .filter(step -> step.path().equals(key.gate()))
-        .findFirst()
-        .map(step -> wordOf(step.state()))
-        .orElse("closed");
-  }
-
-  private static String wordOf(StepState state) {
-    return switch (state) {
-      case RUNNING, DONE -> "approved";
-      case DENIED -> "denied";
-      case HELD -> "held";
-      case PENDING, WAITING, SKIPPED, FAILED, TIMED_OUT, UNKNOWN, NOT_RUN -> "closed";
-    };
+    // A step that is done says nothing about this question: it may have been done by hand.
+    return "closed";
   }
 }

@@ -13,7 +13,8 @@ public record InputElement(@JsonValue Map<String, Object> json) {
 
   /** One thing to choose. */
   public record Option(Block.Text text, String value) {
-    public static final int LONGEST_VALUE = 150;
+    /** Slack's types say 75 and its manual 150. */
+    public static final int LONGEST_VALUE = 75;
 
     public static Option of(String label, String value) {
       return new Option(Block.Text.plain(label, 75), value);

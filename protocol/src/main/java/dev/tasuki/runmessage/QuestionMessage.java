@@ -17,11 +17,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,9 +26,6 @@ import java.util.stream.Stream;
 public final class QuestionMessage {
   private static final int MOST_STEPS = 40;
   private static final int LONGEST_WINDOW = 40_000;
-  private static final int MOST_EFFECTS = 8;
-  private static final int MOST_ASIDES = 10;
-  private static final int MOST_FACTS = 8;
   private static final int LONGEST = 300;
 
   /** What stands beside the steps leaves room for them. */
@@ -77,7 +71,8 @@ public final class QuestionMessage {
     blocks.add(Block.Section.ofFields(fields(view, question)));
     Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
     List<Block> last = new ArrayList<>();
-    Lines.section(asides(question), messages, LONGEST_BESIDE).ifPresent(last::add);
+    Lines.section(new StepLines(messages).asides(question), messages, LONGEST_BESIDE)
+        .ifPresent(last::add);
     last.add(buttons(view, question, whole));
     last.add(
         Block.Context.of(
@@ -102,7 +97,8 @@ public final class QuestionMessage {
     IdentityHashMap<RunView.PlannedStep, Block> shown = new IdentityHashMap<>();
     int left = room;
     for (RunView.PlannedStep step : worstFirst(question.steps())) {
-      Optional<Block> block = Lines.section(planned(view, question, step, whole), messages);
+      Optional<Block> block =
+          Lines.section(new StepLines(messages).planned(view, question, step, whole), messages);
       int length = block.map(one -> SlackMessage.length(List.of(one))).orElse(0);
       if (length > left || shown.size() == MOST_STEPS) {
         break;
@@ -138,7 +134,7 @@ public final class QuestionMessage {
    * The first effect of each action, before the details of any. Of two steps with the same risk the
    * later one leads, since the earlier one prepares it, as a drain prepares a termination.
    */
-  private static List<String> chiefEffects(RunView.Question question) {
+  static List<String> chiefEffects(RunView.Question question) {
     Set<String> actions = new HashSet<>();
     List<String> chief = new ArrayList<>();
     List<String> details = new ArrayList<>();
@@ -167,7 +163,17 @@ public final class QuestionMessage {
     String first =
         effects.isEmpty()
             ? messages.text("question.effect-unknown")
-            : effects.stream().map(e -> effect(e, LONGEST)).collect(Collectors.joining("; "));
+            : effect(effects.getFirst(), LONGEST);
+    String also =
+        effects.size() < 2
+            ? ""
+            : "\n"
+                + messages.text(
+                    "question.also",
+                    effects.stream()
+                        .skip(1)
+                        .map(e -> effect(e, LONGEST))
+                        .collect(Collectors.joining(" · ")));
     String wrong =
         view.wrong().isEmpty()
             ? ""
@@ -177,6 +183,7 @@ public final class QuestionMessage {
                     SlackText.line(Sentences.wrong(view.wrong(), messages.language()), LONGEST));
     String called = around.mentions().deciding(view, question);
     return messages.text("question.effect", first)
+        + also
         + wrong
         + (called.isEmpty() ? "" : "\n" + messages.text("question.call", called));
   }
@@ -234,91 +241,6 @@ public final class QuestionMessage {
     return lines;
   }
 
-  /** What the approval covers beside the steps themselves. */
-  private List<String> asides(RunView.Question question) {
-    List<String> lines = new ArrayList<>();
-    question.asides().stream()
-        .limit(MOST_ASIDES)
-        .forEach(
-            aside ->
-                lines.add(
-                    messages.text(
-                        aside.role().equals("undo") ? "aside.undo" : "aside.finally",
-                        SlackText.line(aside.path(), LONGEST),
-                        SlackText.code(aside.action(), LONGEST),
-                        aside.input().entrySet().stream()
-                            .limit(MOST_FACTS)
-                            .map(QuestionMessage::fact)
-                            .collect(Collectors.joining(", ")))));
-    int more = question.asides().size() - MOST_ASIDES;
-    if (more > 0) {
-      lines.add(messages.text("aside.more", Integer.toString(more)));
-    }
-    return lines;
-  }
-
-  /** In the channel, a step repeats nothing that the question has said above. */
-  private List<String> planned(
-      RunView view, RunView.Question question, RunView.PlannedStep step, boolean whole) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        messages.text(
-            "step.title",
-            SlackText.line(whole ? WaitMessage.title(view, step.path()) : step.path(), LONGEST),
-            SlackText.code(step.action(), LONGEST),
-            messages.text("risk." + risk(step.risk()).word())));
-    step.effects().stream()
-        .filter(
-            effect ->
-                whole || step.effects().size() > 1 || !chiefEffects(question).contains(effect))
-        .limit(MOST_EFFECTS)
-        .forEach(effect -> lines.add("• " + effect(effect, LONGEST / 2)));
-    facts("step.input", whole ? step.input() : unsaid(step.input(), question))
-        .ifPresent(lines::add);
-    facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
-    lines.add(
-        messages.text(
-            "step.undo",
-            effect(step.undo(), LONGEST),
-            messages.text("fidelity." + fidelity(step))));
-    return lines;
-  }
-
-  /** Without the one long name that the question has; of two it matters which is which. */
-  private static SortedMap<String, Object> unsaid(
-      SortedMap<String, Object> input, RunView.Question question) {
-    SortedMap<String, Object> rest = new TreeMap<>(input);
-    String asked = ShortText.of(question.ask(), 120);
-    rest.values()
-        .removeIf(
-            value -> value instanceof String name && name.length() > 20 && asked.contains(name));
-    return rest.size() == input.size() - 1 ? rest : input;
-  }
-
-  private static String fidelity(RunView.PlannedStep step) {
-    return switch (step.fidelity()) {
-      case "full", "permission-only" -> step.fidelity();
-      default -> "none";
-    };
-  }
-
-  private Optional<String> facts(String key, SortedMap<String, Object> facts) {
-    if (facts.isEmpty()) {
-      return Optional.empty();
-    }
-    String text =
-        facts.entrySet().stream()
-            .limit(MOST_FACTS)
-            .map(QuestionMessage::fact)
-            .collect(Collectors.joining(", "));
-    return Optional.of(messages.text(key, text));
-  }
-
-  private static String fact(Map.Entry<String, Object> fact) {
-    String value = fact.getValue() instanceof String text ? text : Json.write(fact.getValue());
-    return SlackText.line(fact.getKey(), 60) + " " + SlackText.code(value, 100);
-  }
-
   private Block buttons(RunView view, RunView.Question question, boolean whole) {
     String value =
         new QuestionReference(view.id(), question.gate(), question.revision(), question.digest())
@@ -374,7 +296,12 @@ public final class QuestionMessage {
     String who =
         question.approved().isEmpty()
             ? ""
-            : " · ✓ " + SlackText.line(String.join(", ", question.approved()), LONGEST);
+            : " · "
+                + messages.text(
+                    "question.still",
+                    SlackText.line(String.join(", ", question.approved()), LONGEST),
+                    Integer.toString(
+                        Math.max(1, question.approvals().size() - question.approved().size())));
     return sofar + who;
   }
 }

@@ -23,10 +23,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
-  private static final int MOST_CHANGES = 4;
+  static final int MOST_CHANGES = 4;
   private static final int MOST_PROPOSALS = 3;
   private static final int MOST_LINES = 100;
   private static final int LONGEST_RESULT = 700;
@@ -107,6 +108,21 @@ public final class RunMessage {
     if (!view.reason().isEmpty()) {
       lines.add(messages.text("run.reason", SlackText.line(view.reason(), LONGEST_REASON)));
     }
+    lines.addAll(changes(view, messages, mostChanges));
+    List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
+    if (waits.isEmpty() || view.state() == RunState.PAUSED || view.state() == RunState.RUNNING) {
+      lines.add(
+          messages.text(
+              view.state().ended() ? "run.result" : "run.now",
+              SlackText.said(now(view), LONGEST_RESULT)));
+    }
+    waits.stream().limit(2).forEach(wait -> lines.add(messages.text("run.waiting", wait)));
+    return lines;
+  }
+
+  /** A heading, and a line for each of the newest changes with what can become of it. */
+  public static List<String> changes(RunView view, Messages messages, int mostChanges) {
+    List<String> lines = new ArrayList<>();
     lines.add(
         messages.text(
             view.state().ended() ? "run.changes" : "run.changed",
@@ -115,16 +131,18 @@ public final class RunMessage {
     if (hidden > 0) {
       lines.add(INDENT + messages.text("more.before", Integer.toString(hidden)));
     }
-    view.changes().stream().skip(hidden).map(this::change).forEach(lines::add);
-    List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
-    if (waits.isEmpty() || view.state() == RunState.PAUSED || view.state() == RunState.RUNNING) {
-      lines.add(
-          messages.text(
-              view.state().ended() ? "run.result" : "run.now",
-              SlackText.said(NowText.of(view, language), LONGEST_RESULT)));
-    }
-    waits.stream().limit(2).forEach(wait -> lines.add(messages.text("run.waiting", wait)));
+    view.changes().stream().skip(hidden).map(one -> change(one, messages)).forEach(lines::add);
     return lines;
+  }
+
+  /** Without the state in front, which the title has. */
+  private String now(RunView view) {
+    String now = NowText.of(view, language);
+    return Stream.of(view.state().word(), messages.text("state." + view.state().word()))
+        .filter(state -> view.state().ended() && now.startsWith(state + ": "))
+        .findFirst()
+        .map(state -> now.substring(state.length() + 2))
+        .orElse(now);
   }
 
   private List<String> waitingFor(RunView view) {
@@ -207,7 +225,7 @@ public final class RunMessage {
     return SlackText.said(Sentences.in(sentence, language), max);
   }
 
-  private String change(RunView.Change change) {
+  private static String change(RunView.Change change, Messages messages) {
     String what = SlackText.line(change.what(), 150);
     String undo = messages.text("undo." + change.undo().word());
     return INDENT

@@ -24,7 +24,7 @@ public sealed interface Wait {
   record Order(RunView.Held held) implements Wait {
     @Override
     public String key() {
-      return "wait:held:" + held.path() + ":" + held.revision();
+      return heldKey(held.path(), held.revision());
     }
 
     @Override
@@ -77,6 +77,10 @@ public sealed interface Wait {
       waits.add(new Resume(paused));
     }
     return waits;
+  }
+
+  static String heldKey(String path, int revision) {
+    return "wait:held:" + path + ":" + revision;
   }
 
   static String formKey(String path, int revision) {

@@ -43,13 +43,16 @@ public final class WaitMessage {
         messages.text(
             "wait." + kind(wait),
             SlackText.line(view.title(), LONGEST),
-            SlackText.line(view.target().name(), LONGEST));
+            SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST));
     if (reminder > 0) {
       wait.since()
           .ifPresent(since -> lines.add(messages.text("wait.still", SlackText.date(since))));
     }
     lines.add(called.isEmpty() ? title : title + " " + called);
     lines.addAll(why(view, wait));
+    if (wait instanceof Wait.Order) {
+      lines.addAll(RunMessage.changes(view, messages, RunMessage.MOST_CHANGES));
+    }
     if (!paged.isEmpty()) {
       lines.add(paged);
     }
@@ -106,18 +109,24 @@ public final class WaitMessage {
             SlackText.said(NowText.of(view, language), LONGEST));
     List<String> lines = new ArrayList<>(List.of(text));
     view.answers().stream()
-        .filter(
-            answer ->
-                answer.what().equals(RunView.Answered.ANSWER)
-                    && key.about().equals(Wait.formKey(answer.path(), answer.revision())))
+        .filter(answer -> !answer.atGate() && key.about().equals(keyOf(answer)))
         .forEach(
             answer ->
                 lines.add(
                     messages.text(
-                        "wait.answered",
-                        SlackText.line(answer.person(), 100),
-                        SlackText.date(answer.at()))));
+                            "wait.by." + answer.what(),
+                            SlackText.line(answer.person(), 100),
+                            SlackText.date(answer.at()))
+                        + (answer.reason().isEmpty()
+                            ? ""
+                            : ": " + SlackText.line(answer.reason(), LONGEST))));
     return SlackMessage.of(text, Lines.sections(lines));
+  }
+
+  private static String keyOf(RunView.Answered answer) {
+    return answer.what().equals(RunView.Answered.ANSWER)
+        ? Wait.formKey(answer.path(), answer.revision())
+        : Wait.heldKey(answer.path(), answer.revision());
   }
 
   private static String kind(Wait wait) {

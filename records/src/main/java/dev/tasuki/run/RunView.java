@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param proposals of other runbooks, which people may start
  * @param outputs name → JSON value; empty until the body has reached its end
  * @param bundle the reviewed bundle that was in force at its start; absent where there was none
- * @param answers what people said at gates and in forms, in the order of time
+ * @param answers what people said at gates and in forms and what they ordered, in the order of time
  */
 public record RunView(
     String id,
@@ -131,11 +131,12 @@ public record RunView(
   }
 
   /**
-   * What one person said at a gate or in a form.
+   * What one person said at a gate or in a form, or ordered.
    *
-   * @param path of the gate or the form
+   * @param path of the gate, the form or the held step; empty for an order to the whole run
    * @param revision of the question that was shown
-   * @param what {@code approve}, {@code deny}, {@code break-glass} or {@code answer}
+   * @param what {@code approve}, {@code deny}, {@code break-glass}, {@code answer}, or the word of
+   *     a way on
    * @param reason empty where none was given
    * @param fields of a form, by name
    * @param settled whether it answered the question, alone or with the others; false where more
@@ -157,6 +158,11 @@ public record RunView(
 
     public Answered {
       fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+    }
+
+    /** Whether it was said at a gate. */
+    public boolean atGate() {
+      return List.of(APPROVE, DENY, BREAK_GLASS).contains(what);
     }
   }
 

@@ -141,7 +141,13 @@ class RunTextTest {
         RunView.Answered.APPROVE,
         RunView.Answered.DENY,
         RunView.Answered.BREAK_GLASS,
-        RunView.Answered.ANSWER
+        RunView.Answered.ANSWER,
+        "retry",
+        "skip",
+        "done",
+        "undo",
+        "abort",
+        "pass"
       })
   void everyKindOfAnswerHasItsWordsInBothLanguages(String what) {
     SortedMap<String, Object> json = Json.tree(view("", RunState.RUNNING));

@@ -64,6 +64,25 @@ class HeldByPeopleTest {
   }
 
   @Test
+  void theViewSaysWhoOrderedWhatAndKeepsTheNewestOrders() {
+    World world = World.of(action("cordon", "cordon"));
+    for (int i = 0; i < 22; i++) {
+      world.fails("cordon", RunbookError.TARGET_DENIED);
+    }
+    world.go();
+    for (int i = 0; i < 21; i++) {
+      world.send(world.order(WayOn.RETRY, "cordon", false));
+    }
+    world.send(world.order(WayOn.SKIP, "cordon", false)).ended(RunState.DONE);
+
+    assertThat(world.view().answers())
+        .map(one -> String.join(" ", one.person(), one.what(), one.path(), "" + one.revision()))
+        .hasSize(20)
+        .startsWith("hanako retry cordon 3")
+        .endsWith("hanako skip cordon 22");
+  }
+
+  @Test
   void everyInputsThatAStepMayHaveChangedSomethingWithAreTakenBack() {
     World world =
         World.of(action("cordon", "cordon"), action("more", "tokened"))

@@ -100,6 +100,9 @@ final class MatrixJournal {
     assertThat(of(run, "end")).as("ends of %s", run).hasSize(1);
     for (RunView.Answered said : end.answers()) {
       boolean form = said.what().equals(RunView.Answered.ANSWER);
+      if (!form && !said.atGate()) {
+        continue;
+      }
       for (String kind : form ? List.of("form", "answer") : List.of("question", "decision")) {
         assertThat(of(run, kind))
             .as("%s of %s", kind, run)

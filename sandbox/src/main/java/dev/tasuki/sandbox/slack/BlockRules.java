@@ -187,7 +187,7 @@ final class BlockRules {
     some("options", options.size(), most);
     for (Map<String, Object> option : options) {
       text("option", option.get("text"), 75, "");
-      some("characters of an option's value", JsonTrees.text(option.get("value")).length(), 150);
+      some("characters of an option's value", JsonTrees.text(option.get("value")).length(), 75);
     }
     if (!options.containsAll(JsonTrees.list(element.get("initial_options")))
         || (element.containsKey("initial_option")

@@ -84,12 +84,13 @@ class AnnouncerTest {
           .contains(new QuestionReference(Views.RUN, "replace", 1, Views.DIGEST).text());
       assertThat(fixture.question().broadcast()).isTrue();
 
-      var closed = fixture.announce(Views.running(now, "node n1 is NotReady"), known);
+      var closed =
+          fixture.announce(Views.approved(Views.running(now, "node n1 is NotReady"), 1), known);
       assertThat(Json.write(fixture.question().blocks()))
           .contains("Approved · Replace n1?")
           .doesNotContain("tasuki.approve", "tasuki.deny", "Approval needed", "0 of 1");
       int edits = fixture.question().edits();
-      fixture.announce(Views.running(now, "node n1 is NotReady"), closed);
+      fixture.announce(Views.approved(Views.running(now, "node n1 is NotReady"), 1), closed);
       assertThat(fixture.question().edits()).isEqualTo(edits);
     }
   }

@@ -88,8 +88,29 @@ class CallsForPeopleTest {
     try (SlackFixture fixture = new SlackFixture()) {
       var known = after(fixture, Views.held(now, false), Duration.ZERO, new TreeMap<>());
       known = after(fixture, Views.held(now, false), Duration.ofMinutes(15), known);
-      var settled = fixture.announce(Views.running(now, "ill"), known);
-      assertThat(fixture.replies("Nobody is needed here any more")).hasSize(2);
+      RunView retried =
+          Views.running(now, "ill")
+              .withAnswers(
+                  List.of(
+                      new Answered(
+                          "replace/drain",
+                          1,
+                          "retry",
+                          "ben",
+                          now,
+                          "role mended",
+                          new TreeMap<>(),
+                          true),
+                      new Answered(
+                          "replace/drain", 2, "skip", "aiko", now, "", new TreeMap<>(), true)));
+      var settled = fixture.announce(retried, known);
+      assertThat(fixture.replies("Nobody is needed here any more"))
+          .hasSize(2)
+          .allSatisfy(
+              text ->
+                  assertThat(text)
+                      .contains("tried again by ben, <!date^", "role mended")
+                      .doesNotContain("aiko"));
       assertThat(fixture.replies("tasuki.way")).isEmpty();
       long updates = fixture.slack.count("chat.update");
       fixture.announce(Views.running(now, "ill"), settled);
@@ -157,6 +178,41 @@ class CallsForPeopleTest {
         .contains("Denied · Replace n1?", "denied by ben", "not now");
     assertThat(closed(running.withAnswers(List.of(said("break-glass", "ben", now, "", true)))))
         .contains("passed by ben alone", "has to review it");
+  }
+
+  @Test
+  void aQuestionThatNobodyApprovedIsNotRecordedAsApproved() throws Exception {
+    RunView running = Views.running(now, "");
+    assertThat(closed(Views.approved(running, 2)))
+        .contains("Asked again · ")
+        .doesNotContain("pproved");
+    assertThat(closed(running.withAnswers(List.of(said("done", "ben", now, "by hand", true)))))
+        .contains("Closed · ")
+        .doesNotContain("pproved");
+  }
+
+  @Test
+  void aQuestionSaysWhatChangedHowManyAreStillNeededAndWhatCannotBeUndone() throws Exception {
+    RunView view = Views.asking(now, "Replace n1?", 1);
+    for (String[] pair :
+        new String[][] {
+          {"[[\"@sre-oncall\"]]", "[[\"@sre-oncall\"],[\"@sre-oncall\"],[\"@leads\"]]"},
+          {"\"approved\":[]", "\"approved\":[\"aiko\"]"},
+          {"\"differences\":[]", "\"differences\":[\"the instance is another one\"]"},
+          {"\"confirm\":\"\"", "\"confirm\":\"prod-a\""},
+          {"uncordon", "none: It is gone."}
+        }) {
+      view = Views.replacing(view, pair[0], pair[1]);
+    }
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(view, new TreeMap<>());
+      assertThat(fixture.question().toString())
+          .contains("prod-a · production", "1 of @leads, 2 of @sre-oncall")
+          .contains("1 of 3 approved · ✓ aiko · still needed: 2")
+          .contains("asked before:*\n• the instance is another one")
+          .contains("disruptive · foreseen by a full dry run", "No undo. It is gone.")
+          .contains("type `prod-a`", "tasuki.approve-typed");
+    }
   }
 
   @Test

@@ -127,7 +127,7 @@ class DialogsIT {
 
   @Test
   void aLineThatLacksSomethingOpensTheFormEvenWithRubbishInIt() throws Exception {
-    alice.command("start every-type count=many at=soon speed=warp nodes=" + "n".repeat(200));
+    alice.command("start every-type count=many at=soon speed=warp nodes=" + "n".repeat(76));
     assertThat(alice.awaitWindow("parameter:").json().toString()).contains("many", "soon");
   }
 
@@ -136,6 +136,7 @@ class DialogsIT {
       strings = {
         "start node-replace node=n1 patience=5m target=prod-a reason=“it's <ill>！” run.incident=I-1 run.drill=true",
         "ＳＴＡＲＴ　Node-Replace　Node＝ｎ１ patience＝５分 target=ｐｒｏｄ－Ａ reason＝「it's <ill>！」 incident=I-1 --drill",
+        "start ｎｏｄｅーｒｅｐｌａｃｅ -p node=n1 -p=patience=5m target = prod−a ーーreason \"it's <ill>！\" incident ＝ I-1 --drill",
         "  start `node-replace`\u00a0node='n1' patience=5m --target prod-a —reason ＂it's <ill>！＂ --incident=I-1 --drill"
       })
   void aLineIsReadHoweverItIsTyped(String line) throws Exception {
@@ -236,6 +237,19 @@ class DialogsIT {
     alice.awaitWindow("out of date");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"undo", "abort"})
+  void whoEndsAHeldRunSeesWhatItHasChanged(String way) throws Exception {
+    service.view = Views.changed(Views.replacing(Views.held(Instant.now(), false), "skip", "undo"));
+    fixture.announce(service.view, new TreeMap<>());
+    assertThat(fixture.question().toString())
+        .contains("prod-a · production", "Cordon n1 (can be undone)");
+    alice.click(fixture.question(), RunButtons.way(way));
+    alice.awaitWindow("Cordon n1 (can be undone)");
+    alice.command("stop 7f3");
+    alice.awaitWindow("Cordon n1 (can be undone)");
+  }
+
   @Test
   void doneByHandAsksForWhatLaterStepsReadAndForProof() throws Exception {
     service.view =
@@ -318,11 +332,12 @@ class DialogsIT {
   @Test
   void whatChangesSomethingIsStartedOnceItsPlanIsConfirmedByTheNameOfTheTarget() throws Exception {
     fixture.slack.command(
-        SlackFixture.ALICE, "start node-replace node=n1 target=prod-a mode=execute");
+        SlackFixture.ALICE,
+        "start node-replace node=n1 target=prod-a mode=execute reason=ill --incident I-1 --drill");
     String plan = fixture.told(SlackFixture.ALICE, 1);
     assertThat(plan)
         .contains("Nothing was started yet", "production", "prod-a", "Evict the pods")
-        .contains("does not ask first");
+        .contains("does not ask first", "*Reason:* ill", "*Incident:* I-1", "Marked as a drill");
     assertThat(fixture.service.starts).isEmpty();
 
     Matcher again = Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`").matcher(plan);
@@ -334,7 +349,7 @@ class DialogsIT {
     assertThat(fixture.told(SlackFixture.ALICE, 3)).contains("another plan");
     assertThat(fixture.service.starts).isEmpty();
 
-    fixture.slack.command(SlackFixture.ALICE, command + "prod-a");
+    fixture.slack.command(SlackFixture.ALICE, command + "　ｐｒｏｄ－ａ");
     assertThat(fixture.told(SlackFixture.ALICE, 4)).contains("Started", Views.RUN);
     assertThat(fixture.service.starts)
         .singleElement()

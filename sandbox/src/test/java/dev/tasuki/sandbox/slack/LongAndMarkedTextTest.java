@@ -133,7 +133,7 @@ class LongAndMarkedTextTest {
           Views.asking(now, Views.question(now, "Replace n1?", steps)), new TreeMap<>());
 
       assertThat(Json.write(fixture.question().blocks()))
-          .contains("*Effect:* terminates instance i-1; evicts 3 pods; no new pods");
+          .contains("*Effect:* terminates instance i-1\\n*Also:* evicts 3 pods · no new pods");
     }
   }
 }

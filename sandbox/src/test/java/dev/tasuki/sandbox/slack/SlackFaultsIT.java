@@ -152,7 +152,8 @@ class SlackFaultsIT {
       fixture.slack.faults().enforceTiers();
       Instant began = fixture.clock.instant();
       Instant answered = began.plus(Duration.ofMinutes(3));
-      RunView done = Views.view(began, "", RunState.DONE, StepState.DONE, List.of());
+      RunView done =
+          Views.approved(Views.view(began, "", RunState.DONE, StepState.DONE, List.of()), 1);
       java.util.Queue<Turn> turns = new java.util.PriorityQueue<>(Comparator.comparing(Turn::at));
       IntStream.range(0, 300).forEach(run -> turns.add(new Turn(began, run, new TreeMap<>())));
       while (!turns.isEmpty()) {

@@ -9,6 +9,7 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
+import dev.tasuki.run.UndoState;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +51,38 @@ final class Views {
                         Optional.empty()))
             .toList());
     return Json.convert(json, RunView.class);
+  }
+
+  /** The same run after it has cordoned a node. */
+  static RunView changed(RunView view) {
+    SortedMap<String, Object> json = Json.tree(view);
+    json.put(
+        "changes",
+        List.of(
+            new RunView.Change(
+                "cordon",
+                "kubernetes.cordon",
+                "Cordon n1",
+                true,
+                UndoState.REGISTERED,
+                List.of(),
+                view.started())));
+    return Json.convert(json, RunView.class);
+  }
+
+  /** The same run after alice has approved a revision of its question. */
+  static RunView approved(RunView view, int revision) {
+    return view.withAnswers(
+        List.of(
+            new RunView.Answered(
+                "replace",
+                revision,
+                RunView.Answered.APPROVE,
+                "alice",
+                view.started(),
+                "",
+                new TreeMap<>(),
+                true)));
   }
 
   static RunView asking(Instant started, String ask, int steps) {

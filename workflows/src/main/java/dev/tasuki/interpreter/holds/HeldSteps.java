@@ -15,6 +15,7 @@ import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.ShortText;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -31,6 +32,8 @@ import java.util.TreeMap;
 
 /** Where people's orders about held steps come in: checked first, then carried out. */
 public final class HeldSteps {
+  private static final int MOST_ORDERS = 20;
+
   private final Run run;
   private final Attempts attempts;
   private final HeldInputs heldInputs;
@@ -205,6 +208,23 @@ public final class HeldSteps {
           case PASS -> pass(run.tree.node(command.step()), order);
         };
     run.clicks.count(command.clickId(), command.person(), answer);
+    remember(command);
+  }
+
+  private void remember(CommandRecord command) {
+    if (run.memory.orders.size() == MOST_ORDERS) {
+      run.memory.orders.removeFirst();
+    }
+    run.memory.orders.add(
+        new RunView.Answered(
+            command.step(),
+            command.revision(),
+            command.wayOn().word(),
+            command.person().name(),
+            command.at(),
+            ShortText.of(command.reason(), 300),
+            new TreeMap<>(),
+            true));
   }
 
   private String pass(Node node, Signed<CommandRecord> order) {

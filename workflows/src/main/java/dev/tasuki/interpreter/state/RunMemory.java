@@ -53,6 +53,9 @@ public final class RunMemory {
   /** Click and person → what they were told; kept so that a click sent again counts once. */
   public SortedMap<String, String> clicks = new TreeMap<>();
 
+  /** The newest orders of people; only shown. */
+  public List<RunView.Answered> orders = new ArrayList<>();
+
   public List<String> notes = new ArrayList<>();
 
   /** Names of those who changed an input of a step: who does so approves nothing after it. */

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What people said at gates and in forms, as it is shown. */
+/** What people said at gates and in forms and what they ordered, as it is shown. */
 final class AnswerViews {
   /** Of a run that asks in a loop, the newest are enough to look at. */
   private static final int MOST = 50;
@@ -20,7 +20,7 @@ final class AnswerViews {
 
   /** In the order of time. */
   static List<Answered> of(RunMemory memory) {
-    List<Answered> answers = new ArrayList<>();
+    List<Answered> answers = new ArrayList<>(memory.orders);
     memory.gates.forEach(
         (path, gate) -> {
           gate.passages

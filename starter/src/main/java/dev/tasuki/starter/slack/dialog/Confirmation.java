@@ -30,7 +30,8 @@ record Confirmation(String plan, String typed) {
     return matcher.find()
         ? new Split(
             text.substring(0, matcher.start()).strip(),
-            Optional.of(new Confirmation(matcher.group(1), matcher.group(2))))
+            Optional.of(
+                new Confirmation(matcher.group(1), TypedCommand.narrow(matcher.group(2)).strip())))
         : new Split(text.strip(), Optional.empty());
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.record.WayOn;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runmessage.RunMessage;
 import dev.tasuki.runmessage.StepReference;
 import dev.tasuki.runmessage.WaitMessage;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Orders about a held step, and the order to stop a run. */
 record HeldDialog(RunService service) {
+  private static final int MOST_CHANGES = 10;
   private static final String CHANGES = "changes";
   private static final String PROOF = "proof";
   private static final String UNDO = "undo";
@@ -50,6 +52,9 @@ record HeldDialog(RunService service) {
     }
     if (way == WayOn.DONE && held.proof()) {
       blocks.add(Block.Input.of(PROOF, visit.text("held.proof"), InputElement.line("")));
+    }
+    if (way == WayOn.ABORT || way == WayOn.UNDO) {
+      blocks.add(Block.Section.of(changed(visit, view)));
     }
     if (way == WayOn.ABORT) {
       blocks.add(changes(visit, List.of()));
@@ -124,10 +129,12 @@ record HeldDialog(RunService service) {
         "stop",
         RunButtons.STOP,
         Json.write(new StepReference(view.id(), view.firstRunId(), "", 0)),
-        List.of(
-            about(view, visit.text("stop.about", Integer.toString(view.changes().size()))),
-            changes(visit, chosen),
-            visit.reason(reason)));
+        List.of(about(view, changed(visit, view)), changes(visit, chosen), visit.reason(reason)));
+  }
+
+  /** Who decides what becomes of the changes sees them. */
+  private static String changed(Visit visit, RunView view) {
+    return String.join("\n", RunMessage.changes(view, visit.runTexts(), MOST_CHANGES));
   }
 
   private static Block changes(Visit visit, List<String> chosen) {

@@ -20,6 +20,7 @@ import dev.tasuki.runmessage.RunButtons;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -169,7 +170,13 @@ record HomeDialog(RunService service, TargetLookup targets) {
     return Optional.of(needs.stream().map(need -> row(visit, view.id(), title + need)).toList());
   }
 
-  private static List<Block> listed(Visit visit, String heading, List<RunSummary> runs) {
+  private List<Block> listed(Visit visit, String heading, List<RunSummary> runs) {
+    Set<String> ids = runs.stream().map(RunSummary::runbook).collect(Collectors.toSet());
+    Map<String, String> titles =
+        service.runbooks().stream()
+            .filter(runbook -> ids.contains(runbook.definition().id()))
+            .map(runbook -> runbook.definition(visit.language().getLanguage()))
+            .collect(Collectors.toMap(RunbookDefinition::id, RunbookDefinition::title));
     return part(
         visit,
         heading,
@@ -179,7 +186,10 @@ record HomeDialog(RunService service, TargetLookup targets) {
                     row(
                         visit,
                         run.id(),
-                        SlackText.code(run.id(), 200)
+                        "*"
+                            + SlackText.line(titles.getOrDefault(run.runbook(), run.runbook()), 200)
+                            + "*\n"
+                            + SlackText.code(run.id(), 200)
                             + "\n"
                             + String.join(
                                 " · ",

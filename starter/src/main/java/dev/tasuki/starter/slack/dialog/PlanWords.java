@@ -1,11 +1,13 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.api.StartRequest;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Target;
+import dev.tasuki.run.RunState;
 import dev.tasuki.runmessage.QuestionMessage;
 import dev.tasuki.runmessage.RunMessage;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ final class PlanWords {
     this.messages = messages;
   }
 
-  List<String> of(PlanAnswer plan, RunbookDefinition runbook) {
+  List<String> of(PlanAnswer plan, RunbookDefinition runbook, StartRequest request) {
     List<String> lines = new ArrayList<>();
     lines.add(
         messages.text(
@@ -54,6 +56,14 @@ final class PlanWords {
                                             + "="
                                             + ParameterFields.text(parameter, value),
                                         4 * LONGEST))));
+    request
+        .reason()
+        .filter(text -> !text.isBlank())
+        .ifPresent(text -> lines.add(messages.text("plan.reason", shown(text))));
+    request.incident().ifPresent(id -> lines.add(messages.text("plan.incident", shown(id))));
+    if (request.drill().orElse(false)) {
+      lines.add(messages.text("plan.drill"));
+    }
     lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
     // Branches of a runbook often have the same steps and the same approvers.
     List<String> changes = plan.changes().stream().map(this::change).distinct().toList();
@@ -62,10 +72,22 @@ final class PlanWords {
     plan.gates().stream().map(this::gate).distinct().limit(MOST).forEach(lines::add);
     if (!plan.open().isEmpty()) {
       lines.add(messages.text("start.open"));
-      plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + shown(open)));
+      plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + open(open)));
       more(lines, plan.open().size());
     }
     return lines;
+  }
+
+  /** A line about another open run, with its state in the reader's language. */
+  String open(String line) {
+    String said = line;
+    Messages texts = Messages.of(RunMessage.class, messages.language());
+    for (RunState state : RunState.values()) {
+      said =
+          said.replace(
+              " · " + state.word() + " · ", " · " + texts.text("state." + state.word()) + " · ");
+    }
+    return shown(said);
   }
 
   private void more(List<String> lines, int all) {

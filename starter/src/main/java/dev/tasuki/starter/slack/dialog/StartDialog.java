@@ -69,7 +69,7 @@ record StartDialog(RunService service, StartForm form) {
                 .confirmation()
                 .map(given -> given.isOf(plan) ? "plan.mistyped" : "plan.other")
                 .orElse("plan.first")));
-    lines.addAll(words(visit, plan));
+    lines.addAll(words(visit, plan, request));
     String again =
         SlackText.code(
             SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
@@ -127,7 +127,7 @@ record StartDialog(RunService service, StartForm form) {
         Block.Row.of(
             "*" + visit.text("mode." + asked.request().mode().orElse(Mode.DRY_RUN.word())) + "*",
             Block.Button.of(visit.text("plan.edit"), StartForm.FORM, "edit")));
-    blocks.addAll(Lines.sections(words(visit, plan)));
+    blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
     if (executes(asked.request()) && Confirmation.byName(plan)) {
       blocks.add(
           Block.Input.of(
@@ -148,8 +148,8 @@ record StartDialog(RunService service, StartForm form) {
     return start(visit, shown);
   }
 
-  private List<String> words(Visit visit, PlanAnswer plan) {
-    return new PlanWords(visit.texts()).of(plan, form.runbook(visit, plan.runbook()));
+  private List<String> words(Visit visit, PlanAnswer plan, StartRequest request) {
+    return new PlanWords(visit.texts()).of(plan, form.runbook(visit, plan.runbook()), request);
   }
 
   private SlackReply start(Visit visit, Shown shown) {
@@ -161,7 +161,9 @@ record StartDialog(RunService service, StartForm form) {
     if (!answer.open().isEmpty()) {
       lines.add(visit.text("start.open"));
     }
-    answer.open().stream().limit(5).forEach(open -> lines.add("• " + SlackText.line(open, 300)));
+    answer.open().stream()
+        .limit(5)
+        .forEach(open -> lines.add("• " + new PlanWords(visit.texts()).open(open)));
     return SlackReply.Said.of(
         lines,
         List.of(

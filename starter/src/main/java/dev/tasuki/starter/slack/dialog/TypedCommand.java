@@ -34,12 +34,16 @@ record TypedCommand(
   /** Keyboards make quotes curly, and an apostrophe within a word is none. */
   private static final Pattern PIECE =
       Pattern.compile(
-          "[\"“”＂]([^\"“”＂]*)[\"“”＂]|(?<![^\\s\\p{Z}=＝])(?:['‘’]([^'‘’]*)['‘’]|「([^」]*)」|`([^`]*)`)|([\\s\\p{Z}]+)|(.)",
+          "[\"“”＂]([^\"“”＂]*)[\"“”＂]|(?<![^\\s\\p{Z}=＝])(?:['‘’]([^'‘’]*)['‘’]|「([^」]*)」|`([^`]*)`)|([\\s\\p{Z}]+)|([^\"“”＂\\s\\p{Z}=＝]+|.)",
           Pattern.DOTALL);
 
   /** Keyboards make one dash of two hyphens. */
   private static final Pattern NAMED =
       Pattern.compile("(--|—|–)?([A-Za-z][-\\w.]*)(?:=(.*))?", Pattern.DOTALL);
+
+  /** Japanese keyboards make these of a hyphen; after kana, the first one is part of the word. */
+  private static final Pattern HYPHENS =
+      Pattern.compile("(?<![^\\x00-\\x7F])[ー−‐]+(?=[A-Za-z0-9])");
 
   static TypedCommand parse(String escaped) {
     Confirmation.Split split = Confirmation.split(unescaped(escaped));
@@ -73,7 +77,7 @@ record TypedCommand(
     text.codePoints()
         .map(point -> point >= '！' && point <= '～' ? point - ('！' - '!') : point)
         .forEach(narrow::appendCodePoint);
-    return narrow.toString();
+    return HYPHENS.matcher(narrow).replaceAll(found -> "-".repeat(found.group().length()));
   }
 
   /** The run or runbook that it is about. */
@@ -133,6 +137,21 @@ record TypedCommand(
         word.append(narrow(piece.group()));
       }
     }
-    return words;
+    return !words.isEmpty() && words.getFirst().matches("(?i)start|plan") ? pairs(words) : words;
+  }
+
+  /** Reads {@code name = value}, and the command line's {@code -p name=value}. */
+  private static List<String> pairs(List<String> words) {
+    List<String> pairs = new ArrayList<>();
+    Iterator<String> rest = words.iterator();
+    while (rest.hasNext()) {
+      String word = rest.next();
+      if (word.equals("=") && pairs.size() > 2 && rest.hasNext()) {
+        pairs.add(pairs.removeLast() + word + rest.next());
+      } else if (!word.equals("-p")) {
+        pairs.add(word.replaceFirst("^-p=", ""));
+      }
+    }
+    return pairs;
   }
 }

@@ -1,0 +1,125 @@
+package dev.tasuki.runmessage;
+
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.json.Json;
+import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.message.ShortText;
+import dev.tasuki.run.RunView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What a question says of each step that its approval covers. */
+record StepLines(Messages messages) {
+  private static final int MOST_EFFECTS = 8;
+  private static final int MOST_ASIDES = 10;
+  private static final int MOST_FACTS = 8;
+  private static final int LONGEST = 300;
+
+  /** What the approval covers beside the steps themselves. */
+  List<String> asides(RunView.Question question) {
+    List<String> lines = new ArrayList<>();
+    question.asides().stream()
+        .limit(MOST_ASIDES)
+        .forEach(
+            aside ->
+                lines.add(
+                    messages.text(
+                        aside.role().equals("undo") ? "aside.undo" : "aside.finally",
+                        SlackText.line(
+                            aside.role().equals("undo")
+                                ? aside.path().replaceFirst("/undo(/.*)?$", "")
+                                : aside.path(),
+                            LONGEST),
+                        SlackText.code(aside.action(), LONGEST),
+                        aside.input().entrySet().stream()
+                            .limit(MOST_FACTS)
+                            .map(StepLines::fact)
+                            .collect(Collectors.joining(", ")))));
+    int more = question.asides().size() - MOST_ASIDES;
+    if (more > 0) {
+      lines.add(messages.text("aside.more", Integer.toString(more)));
+    }
+    return lines;
+  }
+
+  /** In the channel, a step repeats nothing that the question has said above. */
+  List<String> planned(
+      RunView view, RunView.Question question, RunView.PlannedStep step, boolean whole) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        messages.text(
+            "step.title",
+            SlackText.line(whole ? WaitMessage.title(view, step.path()) : step.path(), LONGEST),
+            SlackText.code(step.action(), LONGEST),
+            messages.text("risk." + QuestionMessage.risk(step.risk()).word()),
+            messages.text("fidelity." + fidelity(step))));
+    step.effects().stream()
+        .filter(
+            effect ->
+                whole
+                    || step.effects().size() > 1
+                    || !QuestionMessage.chiefEffects(question).contains(effect))
+        .limit(MOST_EFFECTS)
+        .forEach(effect -> lines.add("• " + effect(effect, LONGEST / 2)));
+    facts("step.input", whole ? step.input() : unsaid(step.input(), question))
+        .ifPresent(lines::add);
+    facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
+    lines.add(undo(step.undo()));
+    return lines;
+  }
+
+  private String undo(String words) {
+    String[] parts = words.split(": ", 2);
+    String why = parts.length == 2 ? effect(parts[1], LONGEST) : "";
+    return switch (parts[0]) {
+      case "none" -> messages.text("step.no-undo", why).strip();
+      case "not needed" -> messages.text("step.needs-no-undo", why).strip();
+      default -> messages.text("step.undo", effect(words, LONGEST));
+    };
+  }
+
+  private String effect(String sentence, int max) {
+    return SlackText.line(Sentences.in(sentence, messages.language()), max);
+  }
+
+  /** Without the one long name that the question has; of two it matters which is which. */
+  private static SortedMap<String, Object> unsaid(
+      SortedMap<String, Object> input, RunView.Question question) {
+    SortedMap<String, Object> rest = new TreeMap<>(input);
+    String asked = ShortText.of(question.ask(), 120);
+    rest.values()
+        .removeIf(
+            value -> value instanceof String name && name.length() > 20 && asked.contains(name));
+    return rest.size() == input.size() - 1 ? rest : input;
+  }
+
+  private static String fidelity(RunView.PlannedStep step) {
+    return switch (step.fidelity()) {
+      case "full", "permission-only" -> step.fidelity();
+      default -> "none";
+    };
+  }
+
+  private Optional<String> facts(String key, SortedMap<String, Object> facts) {
+    if (facts.isEmpty()) {
+      return Optional.empty();
+    }
+    String text =
+        facts.entrySet().stream()
+            .limit(MOST_FACTS)
+            .map(StepLines::fact)
+            .collect(Collectors.joining(", "));
+    return Optional.of(messages.text(key, text));
+  }
+
+  private static String fact(Map.Entry<String, Object> fact) {
+    String value = fact.getValue() instanceof String text ? text : Json.write(fact.getValue());
+    return SlackText.line(fact.getKey(), 60) + " " + SlackText.code(value, 100);
+  }
+}
