@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs in ten channels of a Slack that enforces its tiers, by Socket Mode, and the time from a
- * click to the effect of the next step. {@code -Dtasuki.slack.runs} and {@code .clicks} set the
- * sizes.
+ * click to the effect of the next step, while the messages of other runs wait for their turns.
+ * {@code -Dtasuki.slack.runs} and {@code .clicks} set the sizes.
  */
 @Timeout(2400)
 @EnabledIfSystemProperty(
@@ -36,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
     disabledReason = "takes as long as Slack's limits; mvn verify -Pkill-matrix plays it")
 final class SlackLoadIT {
   private static final int RUNS = Integer.getInteger("tasuki.slack.runs", 300);
-  private static final int CLICKS = Integer.getInteger("tasuki.slack.clicks", 20);
+  private static final int CLICKS = Integer.getInteger("tasuki.slack.clicks", 100);
   private static final Duration PATIENCE = Duration.ofMinutes(20);
 
   @Test
@@ -51,7 +53,10 @@ final class SlackLoadIT {
       sandbox.startApplications();
       assertThat(Await.until(Duration.ofMinutes(1), slack.socket()::connected)).isTrue();
       Supplier<Stream<ChannelMessage>> all =
-          () -> channels.stream().flatMap(channel -> slack.messages(channel).stream());
+          () ->
+              channels.stream()
+                  .flatMap(channel -> slack.messages(channel).stream())
+                  .filter(message -> !isGreeting(message));
       slack.faults().enforceTiers();
 
       long began = System.nanoTime();
@@ -60,31 +65,19 @@ final class SlackLoadIT {
               .mapToObj(i -> ManualStart.execute(sandbox, "greet-" + i % 10, Map.of(), "load"))
               .toList();
       assertThat(Await.until(PATIENCE, () -> all.get().count() >= 2L * RUNS)).isTrue();
-      System.out.printf("%d runs have asked after %d ms%n", RUNS, millis(began));
+      System.out.printf("slack load: %d runs have asked after %d s%n", RUNS, seconds(began));
       List<Long> times = new ArrayList<>();
-      for (String run : runs.subList(0, CLICKS)) {
-        times.add(
-            click(
-                seen,
-                all.get()
-                    .filter(
-                        message -> message.thread().isPresent() && message.toString().contains(run))
-                    .findFirst()
-                    .orElseThrow()));
-        assertThat(
-                Await.until(
-                    PATIENCE,
-                    () ->
-                        all.get()
-                            .anyMatch(
-                                message ->
-                                    message.text().contains("· done")
-                                        && message.toString().contains(run))))
-            .isTrue();
+      for (int i = 0; i < CLICKS; i++) {
+        times.add(click(seen, runs.get(i), channels.get(i % 10)));
+        seen.watch().awaitEnd(runs.get(i));
       }
+      times.sort(Comparator.naturalOrder());
       System.out.printf(
-          "click to effect, ms: %s, p95 %d%n",
-          times, times.stream().sorted().toList().get(Math.ceilDiv(CLICKS * 95, 100) - 1));
+          "slack load: click to the effect of the next step, %d clicks: p50 %d ms, p95 %d ms, most %d ms%n",
+          CLICKS,
+          times.get(CLICKS / 2),
+          times.get(Math.ceilDiv(CLICKS * 95, 100) - 1),
+          times.getLast());
       runs.subList(CLICKS, RUNS).forEach(seen.watch()::abort);
 
       assertThat(
@@ -98,28 +91,62 @@ final class SlackLoadIT {
                                       ? !message.toString().contains(QuestionReference.APPROVE)
                                       : message.text().contains("Result:"))))
           .isTrue();
-      assertThat(all.get())
-          .hasSize(2 * RUNS)
-          .filteredOn(message -> message.text().contains("· aborted"))
-          .hasSize(RUNS - CLICKS);
+      long settled = seconds(began);
+      for (int i = 0; i < RUNS; i++) {
+        String run = runs.get(i);
+        assertThat(slack.messages(channels.get(i % 10)))
+            .filteredOn(message -> isOf(message, run) && !isGreeting(message))
+            .map(ChannelMessage::text)
+            .satisfiesExactly(
+                i < CLICKS ? has("· done") : has("· aborted"),
+                i < CLICKS ? has("approved by hanako") : has("Closed"));
+      }
+      assertThat(all.get()).hasSize(2 * RUNS);
+      assertThat(channels.stream().flatMap(channel -> slack.messages(channel).stream()))
+          .filteredOn(SlackLoadIT::isGreeting)
+          .hasSize(CLICKS);
       System.out.printf(
-          "all is right after %d ms; %d of %d calls got 429%n",
-          millis(began),
+          "slack load: all %d messages show their last state after %d s; %d of %d calls got 429%n",
+          2 * RUNS,
+          settled,
           slack.calls().stream().filter(call -> call.error().equals("ratelimited")).count(),
           slack.calls().size());
     }
   }
 
-  private static long click(SeenInSlack seen, ChannelMessage question) throws InterruptedException {
-    int greetings = seen.slack().messages().size();
+  private static Consumer<String> has(String words) {
+    return text -> assertThat(text).contains(words);
+  }
+
+  private static boolean isOf(ChannelMessage message, String run) {
+    return message.metadata().toString().contains(run);
+  }
+
+  private static boolean isGreeting(ChannelMessage message) {
+    return message.text().equals("Approved. Nothing else was done.");
+  }
+
+  /** Milliseconds from the click until the step behind the question has posted its greeting. */
+  private static long click(SeenInSlack seen, String run, String channel)
+      throws InterruptedException {
+    List<ChannelMessage> before = seen.slack().messages(channel);
+    ChannelMessage question =
+        before.stream()
+            .filter(message -> message.thread().isPresent() && isOf(message, run))
+            .findFirst()
+            .orElseThrow();
     long clicked = System.nanoTime();
     seen.as(DemoPerson.HANAKO).click(question, QuestionReference.APPROVE);
     long version = 0;
-    while (seen.slack().messages().size() == greetings) {
-      assertThat(millis(clicked)).as("the step follows at all").isLessThan(120_000);
+    while (seen.slack().messages(channel).size() == before.size()) {
+      assertThat(millis(clicked)).as("the step follows at all").isLessThan(PATIENCE.toMillis());
       version = seen.slack().awaitNewer(version, Duration.ofSeconds(1));
     }
     return millis(clicked);
+  }
+
+  private static long seconds(long since) {
+    return millis(since) / 1_000;
   }
 
   private static long millis(long since) {
@@ -139,7 +166,10 @@ final class SlackLoadIT {
                 + "\n  channels:\n");
     for (int i = 0; i < channels.size(); i++) {
       Files.writeString(
-          runbooks.resolve("greet-" + i + ".yaml"), example.replace("try-slack", "greet-" + i));
+          runbooks.resolve("greet-" + i + ".yaml"),
+          example
+              .replace("try-slack", "greet-" + i)
+              .replace("with: {", "with: { channel: " + channels.get(i) + ","));
       keys.append("    - { channel: %s, runbooks: [greet-%d] }\n".formatted(channels.get(i), i));
     }
     Files.writeString(

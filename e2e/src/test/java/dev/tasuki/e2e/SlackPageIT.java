@@ -105,6 +105,7 @@ final class SlackPageIT {
       click(page, "#view footer .primary");
       assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DONE);
       page.awaitText("●");
+      seen.message(run, language.equals("ja") ? "再試行: hanako" : "tried again by hanako");
       seen.slack().cancel(sandbox.person(DemoPerson.HANAKO).slackUser());
       element(page, "#modal:empty");
       picture.accept("finished", "article");

@@ -1,0 +1,68 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.Gestures;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user group of Slack and a typed name, from the click to the worker's own check. */
+@Timeout(600)
+@OnlyInKillMatrix
+final class SlackApproversIT {
+  @Test
+  void aUserGroupApprovesWhatIsMildAndAListedPersonTypesTheNameForTheRest(@TempDir Path folder)
+      throws Exception {
+    try (Sandbox sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+      OwnRunbook.install("mild-and-final", folder, sandbox);
+      Files.writeString(
+          sandbox.configuration(),
+          Files.readString(sandbox.configuration())
+              .replace("[hanako, taro]", "{ members: [hanako, taro], slack-group: S0ONCALL }"));
+      SeenInSlack seen = new SeenInSlack(sandbox);
+      seen.slack().directory().group("S0ONCALL", sandbox.person(DemoPerson.JIRO).slackUser());
+      sandbox.startApplications();
+      Gestures jiro = seen.as(DemoPerson.JIRO);
+      Gestures hanako = seen.as(DemoPerson.HANAKO);
+      String run = ManualStart.execute(sandbox, "mild-and-final", Map.of(), "a trial");
+
+      ChannelMessage mild = seen.message(run, QuestionReference.APPROVE);
+      assertThat(mild.text()).contains("<!subteam^S0ONCALL>");
+      jiro.click(mild, QuestionReference.APPROVE);
+      ChannelMessage last = seen.message(run, QuestionReference.APPROVE_TYPED);
+      type(jiro, last, "prod-a");
+      jiro.awaitWindow("has to list you");
+      type(hanako, last, "prod-b");
+      hanako.awaitWindow("Refused");
+      assertThat(seen.watch().awaitQuestion(run).answers()).hasSize(1);
+      type(hanako, last, "ｐｒｏｄーａ");
+
+      RunView end = seen.watch().awaitEnd(run);
+      assertThat(end.state()).isEqualTo(RunState.DONE);
+      assertThat(end.changes())
+          .flatMap(RunView.Change::approvedBy)
+          .containsExactly("jiro", "hanako");
+      seen.message(run, "Approved · Say something?");
+      seen.message(run, "Approved · Say the last word?");
+    }
+  }
+
+  private static void type(Gestures who, ChannelMessage question, String name)
+      throws InterruptedException {
+    who.click(question, QuestionReference.APPROVE_TYPED);
+    who.awaitWindow("Type the name");
+    who.fill("text", name).submit();
+  }
+}

@@ -1,0 +1,16 @@
+runbook: mild-and-final
+title: Say something, then the last word
+category: communication
+owner: "@sre-oncall"
+target: cluster
+steps:
+  - id: first
+    gate: Say something?
+    action: slack.post
+    with: { text: Something }
+  - id: last
+    gate: Say the last word?
+    action: slack.post
+    risk: irreversible
+    with: { text: The last word }
+    undo: { none: It has been read. }
