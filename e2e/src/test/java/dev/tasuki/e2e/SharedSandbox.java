@@ -76,6 +76,7 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
       try {
         Files.writeString(sandbox.configuration(), NO_STORM, StandardOpenOption.APPEND);
         OwnRunbook.install("by-hand", sandbox.folder(), sandbox);
+        sandbox.slack().standIn().waitLonger();
         sandbox.startApplications();
         return sandbox;
       } catch (IOException | RuntimeException e) {

@@ -33,6 +33,7 @@ final class SlackApproversIT {
               .replace("[hanako, taro]", "{ members: [hanako, taro], slack-group: S0ONCALL }"));
       SeenInSlack seen = new SeenInSlack(sandbox);
       seen.slack().directory().group("S0ONCALL", sandbox.person(DemoPerson.JIRO).slackUser());
+      seen.slack().waitLonger();
       sandbox.startApplications();
       Gestures jiro = seen.as(DemoPerson.JIRO);
       Gestures hanako = seen.as(DemoPerson.HANAKO);

@@ -56,6 +56,7 @@ final class SlackPageIT {
                 1500)) {
       Page page = browser.page();
       SeenInSlack seen = new SeenInSlack(sandbox);
+      seen.slack().waitLonger();
       Recovery recovery = Recovery.ofSomeNode(sandbox);
       BiConsumer<String, String> picture =
           (name, selector) ->

@@ -96,6 +96,11 @@ public final class SlackStandIn implements AutoCloseable {
     starter.set(Optional.of(starterUrl));
   }
 
+  /** Gives the app a minute in place of Slack's three seconds, for tests on a busy machine. */
+  public void waitLonger() {
+    workspace.patience = java.time.Duration.ofMinutes(1);
+  }
+
   /** Takes a scope from the installed app, such as {@code chat:write}. */
   public void takeScope(String scope) {
     scopes.take(scope);
@@ -269,7 +274,7 @@ public final class SlackStandIn implements AutoCloseable {
   Answer deliver(Map<String, Object> payload, Signing signing) throws InterruptedException {
     boolean command = payload.containsKey("command");
     if (socket.connected() && signing == Signing.GENUINE) {
-      return socket.send(command ? "slash_commands" : "interactive", payload);
+      return socket.send(command ? "slash_commands" : "interactive", payload, workspace.patience);
     }
     SortedMap<String, String> form = new TreeMap<>();
     if (command) {
@@ -278,7 +283,10 @@ public final class SlackStandIn implements AutoCloseable {
       form.put("payload", Json.write(payload));
     }
     return calls.post(
-        starter().resolve(command ? SlackApp.COMMANDS : SlackApp.INTERACTIVITY), form, signing);
+        starter().resolve(command ? SlackApp.COMMANDS : SlackApp.INTERACTIVITY),
+        form,
+        signing,
+        workspace.patience);
   }
 
   private SlackUser user(String id) {

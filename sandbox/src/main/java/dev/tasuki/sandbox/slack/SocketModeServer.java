@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class SocketModeServer {
     return "ws://127.0.0.1:" + port.join() + ticket;
   }
 
-  SlackStandIn.Answer send(String type, Object payload) {
+  SlackStandIn.Answer send(String type, Object payload, Duration patience) {
     String id = UUID.randomUUID().toString();
     CompletableFuture<SlackStandIn.Answer> answer = new CompletableFuture<>();
     waiting.put(id, answer);
@@ -70,7 +71,10 @@ public final class SocketModeServer {
                             true))));
     try {
       return answer
-          .completeOnTimeout(new SlackStandIn.Answer(0, "no acknowledgement"), 3, TimeUnit.SECONDS)
+          .completeOnTimeout(
+              new SlackStandIn.Answer(0, "no acknowledgement"),
+              patience.toMillis(),
+              TimeUnit.MILLISECONDS)
           .join();
     } finally {
       waiting.keySet().remove(id);

@@ -19,25 +19,25 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Sends requests to the starter, signed as Slack signs them. */
 final class StarterCalls {
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration BEYOND_WINDOW = Duration.ofMinutes(6);
 
   private final String secret;
   private final Clock clock;
   private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   StarterCalls(String secret, Clock clock) {
     this.secret = secret;
     this.clock = clock;
   }
 
-  SlackStandIn.Answer post(URI url, SequencedMap<String, String> form, Signing signing)
+  SlackStandIn.Answer post(
+      URI url, SequencedMap<String, String> form, Signing signing, Duration patience)
       throws InterruptedException {
     String body = form.entrySet().stream().map(StarterCalls::pair).collect(Collectors.joining("&"));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
-            .timeout(TIMEOUT)
+            .timeout(patience)
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(
                 HttpRequest.BodyPublishers.ofString(

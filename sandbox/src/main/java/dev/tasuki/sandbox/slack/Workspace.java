@@ -16,9 +16,6 @@ import java.util.function.UnaryOperator;
 
 /** What the workspace holds. Every method is atomic. */
 final class Workspace {
-  /** How long a trigger id is good for. */
-  static final Duration TRIGGER = Duration.ofSeconds(3);
-
   /** So that no two channels have a message of the same timestamp. */
   private static final AtomicLong STAMPS = new AtomicLong();
 
@@ -32,6 +29,10 @@ final class Workspace {
   private final Map<String, Trigger> triggers = new HashMap<>();
   private final Map<String, Response> responses = new HashMap<>();
   private final Map<String, OpenView> views = new HashMap<>();
+
+  /** How long the answer of the app is waited for, and a trigger id is good. */
+  volatile Duration patience = Duration.ofSeconds(3);
+
   private long number;
   private long version;
 
@@ -95,7 +96,7 @@ final class Workspace {
 
   synchronized String trigger(String user) {
     String id = "trigger." + ++number;
-    triggers.put(id, new Trigger(user, clock.instant().plus(TRIGGER), false));
+    triggers.put(id, new Trigger(user, clock.instant().plus(patience), false));
     return id;
   }
 

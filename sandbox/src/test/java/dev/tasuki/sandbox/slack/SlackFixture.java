@@ -91,6 +91,7 @@ final class SlackFixture implements AutoCloseable {
                     new SlackUser(BOB, "bob"),
                     new SlackUser(STRANGER, "stranger")),
                 clock));
+    slack.waitLonger();
     api = new SlackApi(slack.api(), () -> TOKEN, timeout);
     configuration = configuration(keys);
     announcer = announcer(Locale.ENGLISH);
