@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * click to the effect of the next step, while the messages of other runs wait for their turns.
  * {@code -Dtasuki.slack.runs} and {@code .clicks} set the sizes.
  */
-@Timeout(2400)
+@Timeout(3600)
 @EnabledIfSystemProperty(
     named = "tasuki.kill-matrix",
     matches = "true",
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SlackLoadIT {
   private static final int RUNS = Integer.getInteger("tasuki.slack.runs", 300);
   private static final int CLICKS = Integer.getInteger("tasuki.slack.clicks", 100);
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
 
   @Test
   void noMessageIsLostAndTheLastStatesAreRight(@TempDir Path folder) throws Exception {

@@ -3,6 +3,7 @@ title: Say something, then the last word
 category: communication
 owner: "@sre-oncall"
 target: cluster
+lock: channel
 steps:
   - id: first
     gate: Say something?
