@@ -5,6 +5,10 @@ owner: "@sre-oncall"
 target: cluster
 lock: channel
 steps:
+  - id: nodes
+    action: kubernetes.list
+    with: { kind: Node }
+    evidence: The nodes
   - id: first
     gate: Say something?
     action: slack.post
@@ -15,3 +19,8 @@ steps:
     risk: irreversible
     with: { text: The last word }
     undo: { none: It has been read. }
+  - id: afterwards
+    action: kubernetes.list
+    with: { kind: Node }
+    until: size(result.items) > 0
+    within: 5m
