@@ -3,7 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.installation.Release;
-import java.nio.charset.StandardCharsets;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,16 +98,12 @@ final class ArchiveIT {
 
   /** What it says, also of what is wrong. */
   private static String run(String javaOptions, List<String> command) throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("HOME", folder.resolve("home").toString());
     builder.environment().put("JAVA_HOME", jre().toString());
     builder.environment().put("JAVA_OPTS", javaOptions);
     builder.environment().put("LC_ALL", "C.UTF-8");
     builder.environment().remove("XDG_CACHE_HOME");
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    process.waitFor();
-    return said;
+    return ProgramOutput.of(builder).text();
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,11 +53,7 @@ final class AuditIT {
             .verifying()
             .firstEntry()
             .getValue();
-    Process process =
-        new ProcessBuilder(python.toString(), "-c", script, copy.toString(), key)
-            .redirectErrorStream(true)
-            .start();
-    return new String(process.getInputStream().readAllBytes(), UTF_8);
+    return ProgramOutput.of(List.of(python.toString(), "-c", script, copy.toString(), key)).text();
   }
 
   @Test

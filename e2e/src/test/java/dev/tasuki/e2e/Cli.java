@@ -5,15 +5,12 @@ import dev.tasuki.installation.ClassArchive;
 import dev.tasuki.installation.Installation;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
@@ -59,21 +56,9 @@ record Cli(Sandbox sandbox, String person) {
     command.addAll(ClassArchive.options(SharedSandbox.home().resolve("e2e/target/cli.jsa"), jars));
     command.add(Tasuki.class.getName());
     command.addAll(arguments);
-    try {
-      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-      builder.environment().put("LC_ALL", "C.UTF-8");
-      Process process = builder.start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(60, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new IllegalStateException("tasuki does not end: " + arguments);
-      }
-      return new Said(process.exitValue(), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("tasuki cannot be started", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    ProgramOutput output = ProgramOutput.of(builder);
+    return new Said(output.code(), output.text());
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.workflow.TaskQueues;
 import io.temporal.activity.ActivityOptions;
@@ -77,7 +78,7 @@ final class ForgeryIT {
 
   /** Starts it by the command line. */
   private static void start(Frontend temporal, String id, JsonNode input) {
-    Frontend.Said said =
+    ProgramOutput said =
         temporal.temporal(
             input,
             "workflow",
@@ -139,12 +140,12 @@ final class ForgeryIT {
     RunView.Question question = recovery.awaitQuestion(run).questions().getFirst();
     try (Frontend temporal = new Frontend(sandbox)) {
       ObjectNode decision = forged(temporal, run, question);
-      Frontend.Said update =
+      ProgramOutput update =
           temporal.temporal(
               decision, "workflow", "update", "execute", "--name", "decide", "--workflow-id", run);
       assertThat(update.code()).as(update.text()).isNotZero();
       assertThat(update.text()).contains("TSK321");
-      Frontend.Said signal =
+      ProgramOutput signal =
           temporal.temporal(
               decision, "workflow", "signal", "--name", "decideLater", "--workflow-id", run);
       assertThat(signal.code()).as(signal.text()).isZero();
@@ -196,7 +197,7 @@ final class ForgeryIT {
       ObjectNode old = tree(temporal.decision(run));
       long cordons = recovery.cordons();
       start(temporal, run, input);
-      Frontend.Said update =
+      ProgramOutput update =
           temporal.temporal(
               old, "workflow", "update", "execute", "--name", "decide", "--workflow-id", run);
       assertThat(update.code()).as(update.text()).isNotZero();

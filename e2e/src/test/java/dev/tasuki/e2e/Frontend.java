@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
@@ -23,7 +24,6 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Temporal as somebody has it who holds the namespace and nothing else of ours. */
@@ -40,9 +39,6 @@ final class Frontend implements AutoCloseable {
   private final String address;
   private final WorkflowServiceStubs stubs;
   private final WorkflowClient client;
-
-  /** What the command line said. */
-  record Said(int code, String text) {}
 
   Frontend(Sandbox sandbox) {
     this.binary =
@@ -64,11 +60,11 @@ final class Frontend implements AutoCloseable {
   }
 
   /** {@code temporal …}, with JSON as its input. */
-  Said temporal(Object input, String... arguments) {
+  ProgramOutput temporal(Object input, String... arguments) {
     try {
       Path file = Files.createTempFile("tasuki-forged-", ".json");
       Files.writeString(file, Json.write(input));
-      Said said =
+      ProgramOutput said =
           said(
               Stream.concat(Stream.of(arguments), Stream.of("--input-file", file.toString()))
                   .toArray(String[]::new));
@@ -80,24 +76,11 @@ final class Frontend implements AutoCloseable {
   }
 
   /** {@code temporal …}. */
-  Said said(String... arguments) {
-    try {
-      List<String> command = new ArrayList<>(List.of(binary.toString()));
-      command.addAll(List.of(arguments));
-      command.addAll(List.of("--address", address));
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(60, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new IllegalStateException("temporal does not end: " + command);
-      }
-      return new Said(process.exitValue(), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("temporal cannot be started", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+  ProgramOutput said(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(binary.toString()));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--address", address));
+    return ProgramOutput.of(command);
   }
 
   /** A run has told how it ended a moment before Temporal has it closed. */
@@ -201,7 +184,7 @@ final class Frontend implements AutoCloseable {
 
   /** Temporal removes the run and its history in its own time. */
   void delete(String run) {
-    Said said = said("workflow", "delete", "--workflow-id", run, "--yes");
+    ProgramOutput said = said("workflow", "delete", "--workflow-id", run, "--yes");
     assertThat(said.code()).as(said.text()).isZero();
   }
 

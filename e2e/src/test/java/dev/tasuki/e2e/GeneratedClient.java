@@ -1,13 +1,11 @@
 package dev.tasuki.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.tasuki.installation.Installation;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +57,7 @@ final class GeneratedClient {
         node);
   }
 
-  private static String java(String... arguments) throws IOException, InterruptedException {
+  private static String java(String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -67,9 +65,6 @@ final class GeneratedClient {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC"));
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
-    return said;
+    return ProgramOutput.of(command).ofSuccess();
   }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.Ports;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,11 +56,7 @@ final class ImageIT {
   }
 
   private static String run(String... command) throws IOException {
-    Process process =
-        new ProcessBuilder(command).directory(image.toFile()).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(said).isZero();
-    return said;
+    return ProgramOutput.of(new ProcessBuilder(command).directory(image.toFile())).ofSuccess();
   }
 
   /** As the chart sets them where the starter has a certificate. */

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.PrometheusPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -38,14 +38,11 @@ final class MonitoringFilesTest {
 
   @Test
   void theRulesPassTheirTests() throws Exception {
-    Process test =
+    ProcessBuilder promtool =
         new ProcessBuilder(
-                prometheus().promtool().toString(), "test", "rules", "tasuki.rules.test.yml")
-            .directory(MONITORING.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(test.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(test.waitFor()).as(said).isZero();
+            prometheus().promtool().toString(), "test", "rules", "tasuki.rules.test.yml");
+    ProgramOutput test = ProgramOutput.of(promtool.directory(MONITORING.toFile()));
+    assertThat(test.code()).as(test.text()).isZero();
   }
 
   /** Skips where it cannot be had in seconds. */

@@ -19,6 +19,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.workflow.RunOperations;
 import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.common.v1.Payload;
@@ -351,7 +352,7 @@ final class ProvenHistoriesIT {
     assertThat(journalled(run)).contains("codec hanako").doesNotContain("codec taro");
     assertThat(sandbox.api().post(DECODE, sandbox.person(DemoPerson.HANAKO), "[1").status())
         .isEqualTo(400);
-    Frontend.Said shown =
+    ProgramOutput shown =
         temporal.said(
             "workflow",
             "show",

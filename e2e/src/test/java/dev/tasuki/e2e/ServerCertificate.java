@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -31,10 +32,7 @@ record ServerCertificate(KeyStore store) {
             List.of(Path.of(System.getProperty("java.home"), "bin/keytool").toString()));
     command.addAll(List.of(made.split(" ", -1)));
     command.addAll(List.of("-keystore", file.toString()));
-    int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-    if (code != 0) {
-      throw new IllegalStateException("keytool ended with " + code);
-    }
+    var _ = ProgramOutput.of(command).ofSuccess();
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       store.load(in, PASSWORD.toCharArray());

@@ -1,9 +1,7 @@
 package dev.tasuki.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import io.temporal.api.history.v1.History;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -51,14 +49,9 @@ record TemporalDatabase(Sandbox sandbox) {
             .fetch()
             .python();
     Path input = Files.write(sandbox.folder().resolve("statements.sql"), statements);
-    Process process =
+    ProcessBuilder sqlite =
         new ProcessBuilder(
-                python.toString(), "-c", SQL, sandbox.folder().resolve("temporal.db").toString())
-            .redirectInput(input.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String rows = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(rows).isZero();
-    return rows.lines().toList();
+            python.toString(), "-c", SQL, sandbox.folder().resolve("temporal.db").toString());
+    return ProgramOutput.of(sqlite.redirectInput(input.toFile())).ofSuccess().lines().toList();
   }
 }

@@ -3,8 +3,8 @@ package dev.tasuki.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,15 +100,10 @@ final class Machine {
   String type(String lines) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(asUser(List.of("sh", "-eu", "-c", here(lines))))
-            .directory(root.resolve("home").toFile())
-            .redirectErrorStream(true);
+            .directory(root.resolve("home").toFile());
     builder.environment().putAll(environment);
     builder.environment().remove("XDG_CACHE_HOME");
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(said).isZero();
-    return said;
+    return ProgramOutput.of(builder).ofSuccess();
   }
 
   /** Starts what a unit file of systemd starts. */

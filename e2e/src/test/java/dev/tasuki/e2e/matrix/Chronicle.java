@@ -1,21 +1,17 @@
 package dev.tasuki.e2e.matrix;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.WorkflowExecutionHistory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The histories of a rig's runs and locks.
@@ -114,17 +110,6 @@ record Chronicle(WorkflowClient client, Path binary, int port) {
                 "--reason",
                 "the kill matrix"));
     command.addAll(List.of(where));
-    try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (!process.waitFor(30, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        throw new IllegalStateException("reset of " + run + " failed: " + said);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("temporal cannot be started", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    var _ = ProgramOutput.of(command).ofSuccess();
   }
 }

@@ -1,11 +1,11 @@
 package dev.tasuki.e2e.upgrade;
 
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -45,24 +44,10 @@ record ReleasedBuild(Path folder) {
 
   /** What the released {@code tasuki} prints. */
   String tasuki(String... arguments) {
-    try {
-      ProcessBuilder builder =
-          new ProcessBuilder(java("cli", "dev.tasuki.cli.Tasuki", List.of(arguments)));
-      builder.environment().put("LC_ALL", "C.UTF-8");
-      Process process = builder.redirectErrorStream(true).start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        process.destroyForcibly();
-        throw new IllegalStateException(
-            "the released tasuki fails at " + List.of(arguments) + ":\n" + text);
-      }
-      return text;
-    } catch (IOException e) {
-      throw new UncheckedIOException("the released tasuki cannot be started", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    ProcessBuilder builder =
+        new ProcessBuilder(java("cli", "dev.tasuki.cli.Tasuki", List.of(arguments)));
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return ProgramOutput.of(builder).ofSuccess();
   }
 
   /** A file of the released library. */

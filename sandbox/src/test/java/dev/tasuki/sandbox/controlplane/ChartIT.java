@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +66,7 @@ class ChartIT {
   void valuesThatAreWrongAreNamed(String values, String named) throws Exception {
     Path file = Files.writeString(folder.resolve("values.yaml"), values);
 
-    HelmChart.Said said =
+    ProgramOutput said =
         new HelmChart(folder).template("tasuki", List.of(HelmChart.example("small"), file));
 
     assertThat(said.code()).as(said.text()).isNotZero();

@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.controlplane;
 
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.NeededTool;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +20,6 @@ record HelmChart(Path folder) {
           .toAbsolutePath()
           .normalize();
 
-  record Said(int code, String text) {}
-
   /** One of the chart's own examples. */
   static Path example(String name) {
     return CHART.resolve("examples").resolve(name + ".yaml");
@@ -32,7 +30,7 @@ record HelmChart(Path folder) {
    *
    * @param values files, of which the last counts most
    */
-  Said template(String namespace, List<Path> values) throws IOException {
+  ProgramOutput template(String namespace, List<Path> values) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -43,13 +41,11 @@ record HelmChart(Path folder) {
                 "--namespace",
                 namespace));
     values.forEach(file -> command.addAll(List.of("--values", file.toString())));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(command);
     for (String variable : List.of("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME")) {
       builder.environment().put(variable, folder.resolve("helm").toString());
     }
-    Process process = builder.start();
-    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Said(process.onExit().join().exitValue(), text);
+    return ProgramOutput.of(builder);
   }
 
   private static final class Held {

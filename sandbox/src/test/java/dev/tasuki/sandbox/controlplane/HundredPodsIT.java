@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Blocked;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +82,7 @@ class HundredPodsIT {
     turnToTheSecondNode(theirs);
     turnToTheSecondNode(ours);
     Kubectl kubectl = Kubectl.of(ours.plane(), folder);
-    Kubectl.Said said = kubectl.drain(theirs.node(1), PATIENCE);
+    ProgramOutput said = kubectl.drain(theirs.node(1), PATIENCE);
     DrainNode.Input input =
         new DrainNode.Input(ours.node(1), Optional.empty(), true, true, PATIENCE, Optional.empty());
     RealAttempt attempt = RealAttempt.ungated();

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +25,10 @@ record InstalledChart(Shop shop, Path folder) {
         Files.writeString(
             folder.resolve("here.yaml"),
             "pods: { nodeSelector: { kubernetes.io/hostname: %s } }".formatted(shop.node(1)));
-    HelmChart.Said rendered =
+    ProgramOutput rendered =
         new HelmChart(folder).template(shop.namespace(), List.of(HelmChart.example(example), here));
     assertThat(rendered.code()).as(rendered.text()).isZero();
-    Kubectl.Said said =
+    ProgramOutput said =
         Kubectl.of(shop.plane(), folder)
             .say(
                 "apply",

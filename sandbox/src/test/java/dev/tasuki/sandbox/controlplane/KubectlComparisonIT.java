@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class KubectlComparisonIT {
 
   @Test
   void bothEvictAndLeaveTheSame() throws Exception {
-    Kubectl.Said said = kubectl.drain(theirs.node(1), PATIENCE);
+    ProgramOutput said = kubectl.drain(theirs.node(1), PATIENCE);
 
     DrainNode.Output output = drain(true);
 
@@ -89,7 +90,7 @@ class KubectlComparisonIT {
 
   @Test
   void bothRefuseForTheSamePodsAndEvictNothing() throws Exception {
-    Kubectl.Said said =
+    ProgramOutput said =
         kubectl.say("drain", theirs.node(1), "--ignore-daemonsets", "--timeout=60s");
 
     assertThatThrownBy(() -> drain(false))

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.sandbox.process.ProgramOutput;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -105,7 +106,7 @@ class ManyPodsIT {
     String[] listed = listed("tier=many", BASE_MIB + EXTRA_MIB).split(" ", 2);
     Kubectl kubectl = Kubectl.of(shop.plane(), folder);
     long began = System.nanoTime();
-    Kubectl.Said said = kubectl.say("get", "pods", "-A", "-l", "tier=many", "-o", "json");
+    ProgramOutput said = kubectl.say("get", "pods", "-A", "-l", "tier=many", "-o", "json");
     long kubectlTook = Duration.ofNanos(System.nanoTime() - began).toMillis();
 
     assertThat(said.code()).isZero();
