@@ -3,7 +3,6 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
-import dev.tasuki.json.Json;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -15,25 +14,20 @@ import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.Tools;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs in an account with roles and limits, on a real Temporal server, over a killed worker. */
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInKillMatrix
 final class AccountLimitsIT {
 
   private static String runbook(String steps) {
@@ -95,21 +89,19 @@ final class AccountLimitsIT {
   private final Recovery watch;
 
   AccountLimitsIT(@TempDir Path folder) throws IOException {
-    Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
-    library = Files.createDirectory(folder.resolve("runbooks"));
-    Tools tools = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH).fetch();
+    Tools tools = SharedSandbox.tools().fetch();
     aws = AwsStandIn.alone(WireModels.of(tools), "eu-west-1");
-    sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
-    watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
+    sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+    library = OwnRunbook.runbooksIn(folder, sandbox);
+    watch = Recovery.watching(sandbox);
   }
 
   private String start(String steps) throws IOException {
     Files.writeString(library.resolve("reboot.yaml"), runbook(steps));
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
-            .replace(
+    sandbox.configure(
+        yaml ->
+            yaml.replace(
                 "accounts:\n",
                 account(
                     DemoPerson.ON_CALL,

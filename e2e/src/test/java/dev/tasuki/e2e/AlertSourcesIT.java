@@ -25,9 +25,6 @@ import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.trial.TrialAlert;
 import dev.tasuki.trigger.AlertPlace;
 import dev.tasuki.trigger.AlertSeverity;
-import io.temporal.client.WorkflowClient;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,11 +122,9 @@ final class AlertSourcesIT {
   }
 
   private static boolean toldOfEnd(String run) {
-    WorkflowServiceStubs stubs =
-        WorkflowServiceStubs.newServiceStubs(
-            WorkflowServiceStubsOptions.newBuilder().setTarget(sandbox.temporalAddress()).build());
-    try {
-      return WorkflowClient.newInstance(stubs)
+    try (Frontend temporal = new Frontend(sandbox)) {
+      return temporal
+          .client()
           .streamHistory(run)
           .anyMatch(
               event ->
@@ -137,8 +132,6 @@ final class AlertSourcesIT {
                       .getWorkflowExecutionSignaledEventAttributes()
                       .getSignalName()
                       .equals("alertResolved"));
-    } finally {
-      stubs.shutdownNow();
     }
   }
 

@@ -11,12 +11,10 @@ import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -40,10 +38,7 @@ final class AuditIT {
     String script =
         Files.readString(SharedSandbox.home().resolve("docs/journal-format.md"))
             .split("```(python)?", -1)[1];
-    Path python =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-            .fetch()
-            .python();
+    Path python = SharedSandbox.tools().fetch().python();
     String key =
         ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
             .configuration()
@@ -63,9 +58,7 @@ final class AuditIT {
     String run = recovery.alert();
     RunView.Question asked = recovery.awaitQuestion(run).questions().getFirst();
     recovery.approve(run);
-    DecisionRequest late =
-        new DecisionRequest(
-            asked.gate(), asked.revision(), asked.digest(), Verdict.DENY, "too late", "late");
+    DecisionRequest late = DecisionRequest.on(asked, Verdict.DENY, "too late");
     assertThat(sandbox.api().decide(run, sandbox.person("taro"), late).status()).isNotEqualTo(200);
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
 

@@ -14,28 +14,23 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.process.ChildProcess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One run with every probe, all knowledge and every way to people, in which two answers are lost.
  */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+@OnlyInKillMatrix
 final class FirstResponseIT {
   private static final String CALL = "connect:StartOutboundVoiceContact";
   private static final String MAIL = "sesv2:SendEmail";
@@ -64,7 +59,7 @@ final class FirstResponseIT {
           sandbox
               .api()
               .post("/api/v1/freezes", sandbox.person(DemoPerson.TARO), Json.write(freeze)));
-      Recovery watch = new Recovery(sandbox, "", "", List.of(), Instant.now());
+      Recovery watch = Recovery.watching(sandbox);
 
       String run =
           ManualStart.execute(
@@ -126,11 +121,7 @@ final class FirstResponseIT {
 
   private static void configure(Sandbox sandbox, LocalPostgres postgres, int dns)
       throws IOException {
-    try (InputStream text = FirstResponseIT.class.getResourceAsStream("first-response.yaml")) {
-      Files.copy(
-          Objects.requireNonNull(text),
-          Files.createDirectory(sandbox.folder().resolve("own")).resolve("first-response.yaml"));
-    }
+    OwnRunbook.install("first-response", sandbox.folder(), sandbox);
     String probes =
         """
         probes:
@@ -139,11 +130,8 @@ final class FirstResponseIT {
             - { hosts: [127.0.0.1], ports: [%d], certificate-authority: "%s", secrets: [secret:aws-secretsmanager/shop-probe] }
         """
             .formatted(dns, postgres.port, postgres.certificate);
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("runbooks: []", "runbooks: [own]")
-            .replace("probes:\n  allow:\n", probes));
+    sandbox.configure(yaml -> yaml.replace("probes:\n  allow:\n", probes));
+
     sandbox
         .aws()
         .play(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.common.v1.Payload;
@@ -28,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -41,10 +39,7 @@ final class Frontend implements AutoCloseable {
   private final WorkflowClient client;
 
   Frontend(Sandbox sandbox) {
-    this.binary =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-            .fetch()
-            .temporal();
+    this.binary = SharedSandbox.tools().fetch().temporal();
     this.address = sandbox.temporalAddress();
     this.stubs =
         WorkflowServiceStubs.newServiceStubs(

@@ -7,6 +7,7 @@ import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.json.Json;
 import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +41,7 @@ final class HostileRunIT {
   @TempDir private Path folder;
 
   private static void write(OwnRunbook own) {
-    own.cluster()
-        .create(
-            "/api/v1/namespaces",
-            Map.of("apiVersion", "v1", "kind", "Namespace", "metadata", Map.of("name", SHOP)));
+    own.cluster().create("/api/v1/namespaces", Manifests.named("v1", "Namespace", SHOP, Map.of()));
     own.cluster()
         .create(
             CONFIG_MAPS,
@@ -59,23 +57,21 @@ final class HostileRunIT {
     own.cluster()
         .create(
             "/api/v1/namespaces/%s/events".formatted(SHOP),
-            Map.of(
-                "apiVersion",
+            Manifests.named(
                 "v1",
-                "kind",
                 "Event",
-                "metadata",
-                Map.of("name", "said"),
-                "involvedObject",
-                Map.of("apiVersion", "v1", "kind", "Pod", "namespace", SHOP, "name", "x"),
-                "reason",
-                "Said",
-                "type",
-                "Warning",
-                "message",
-                HOSTILE,
-                "lastTimestamp",
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
+                "said",
+                Map.of(
+                    "involvedObject",
+                    Map.of("apiVersion", "v1", "kind", "Pod", "namespace", SHOP, "name", "x"),
+                    "reason",
+                    "Said",
+                    "type",
+                    "Warning",
+                    "message",
+                    HOSTILE,
+                    "lastTimestamp",
+                    Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())));
   }
 
   @Test

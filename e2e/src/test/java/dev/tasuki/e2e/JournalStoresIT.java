@@ -17,7 +17,6 @@ import dev.tasuki.journal.store.Journals;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.Ports;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.signature.SigningKeys;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -72,10 +70,7 @@ final class JournalStoresIT {
   void s3WithObjectLock(@TempDir Path folder) throws Exception {
     int port = Ports.free();
     URI url = URI.create("http://127.0.0.1:" + port);
-    Path python =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-            .fetch()
-            .python();
+    Path python = SharedSandbox.tools().fetch().python();
     // moto checks a condition and then writes, so it gets one request at a time.
     String serve =
         "from moto.server import *; run_simple('127.0.0.1', %d, DomainDispatcherApplication(create_backend_app))"

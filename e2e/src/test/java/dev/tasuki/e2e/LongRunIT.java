@@ -8,10 +8,7 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.workflow.RunTags;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
-import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionMetadata;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,11 +51,9 @@ final class LongRunIT {
   }
 
   private static void assertExecutions(Sandbox sandbox, String run) {
-    WorkflowServiceStubs stubs =
-        WorkflowServiceStubs.newServiceStubs(
-            WorkflowServiceStubsOptions.newBuilder().setTarget(sandbox.temporalAddress()).build());
-    try (Stream<WorkflowExecutionMetadata> found =
-        WorkflowClient.newInstance(stubs).listExecutions("WorkflowId = '" + run + "'")) {
+    try (Frontend temporal = new Frontend(sandbox);
+        Stream<WorkflowExecutionMetadata> found =
+            temporal.client().listExecutions("WorkflowId = '" + run + "'")) {
       List<WorkflowExecutionMetadata> executions = found.toList();
       assertThat(executions).as("executions of %s", run).hasSizeGreaterThan(1);
       assertThat(executions.stream().map(LongRunIT::lasting))
@@ -69,8 +64,6 @@ final class LongRunIT {
           .filteredOn(WorkflowExecutionMetadata::getStatus, completed())
           .singleElement()
           .satisfies(last -> assertThat(tags(last)).contains(RunTags.tag(RunState.DONE)));
-    } finally {
-      stubs.shutdownNow();
     }
   }
 

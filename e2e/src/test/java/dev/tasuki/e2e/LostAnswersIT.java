@@ -117,15 +117,7 @@ final class LostAnswersIT {
     cluster.addReplicaSet(Manifests.replicaSet(SHOP, "api", 1));
     cluster.create(
         CORE + "configmaps",
-        Map.of(
-            "apiVersion",
-            "v1",
-            "kind",
-            "ConfigMap",
-            "metadata",
-            Map.of("name", "wall"),
-            "data",
-            Map.of("sign", "open")));
+        Manifests.named("v1", "ConfigMap", "wall", Map.of("data", Map.of("sign", "open"))));
     cluster.create(REQUESTS, request());
     cluster.define("argoproj.io", "v1alpha1", "Application", false);
     cluster.define("cert-manager.io", "v1", "Certificate", true);
@@ -152,8 +144,7 @@ final class LostAnswersIT {
 
   private static Map<String, Object> custom(
       String apiVersion, String kind, Map<String, Object> spec) {
-    return Map.of(
-        "apiVersion", apiVersion, "kind", kind, "metadata", Map.of("name", "shop"), "spec", spec);
+    return Manifests.named(apiVersion, kind, "shop", Map.of("spec", spec));
   }
 
   private static Map<String, Object> pod(String name) {
@@ -170,21 +161,19 @@ final class LostAnswersIT {
 
   private static Map<String, Object> request() throws IOException {
     try (InputStream text = LostAnswersIT.class.getResourceAsStream("suspect.csr")) {
-      return Map.of(
-          "apiVersion",
+      return Manifests.named(
           "certificates.k8s.io/v1",
-          "kind",
           "CertificateSigningRequest",
-          "metadata",
-          Map.of("name", "suspect"),
-          "spec",
+          "suspect",
           Map.of(
-              "signerName",
-              "example.com/shop",
-              "usages",
-              List.of("client auth"),
-              "request",
-              Objects.requireNonNull(text).readAllBytes()));
+              "spec",
+              Map.of(
+                  "signerName",
+                  "example.com/shop",
+                  "usages",
+                  List.of("client auth"),
+                  "request",
+                  Objects.requireNonNull(text).readAllBytes())));
     }
   }
 

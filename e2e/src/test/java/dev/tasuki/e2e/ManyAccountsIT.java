@@ -13,17 +13,15 @@ import dev.tasuki.sandbox.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One run reads many accounts, regions and services, with a worker in a process of its own. */
@@ -61,13 +59,13 @@ final class ManyAccountsIT {
       """;
 
   @TempDir static Path folder;
-  private static Sandbox sandbox;
+  @AutoClose private static Sandbox sandbox;
 
   @BeforeAll
   static void start() throws IOException {
     sandbox =
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
-    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
+    Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     Files.copy(
         Path.of("src/test/resources/dev/tasuki/e2e/many-accounts.yaml"),
         runbooks.resolve("many-accounts.yaml"));
@@ -98,19 +96,13 @@ final class ManyAccountsIT {
                           "secret-access-key",
                           "file:" + key))));
     }
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
-            .replace("\naccounts:\n", accounts)
-            .replace(
-                "verbs: [execute],", "verbs: [execute, diagnose], environments: [production],"));
+    sandbox.configure(
+        yaml ->
+            yaml.replace("\naccounts:\n", accounts)
+                .replace(
+                    "verbs: [execute],",
+                    "verbs: [execute, diagnose], environments: [production],"));
     sandbox.startApplications();
-  }
-
-  @AfterAll
-  static void stop() {
-    sandbox.close();
   }
 
   @AfterEach
@@ -125,7 +117,7 @@ final class ManyAccountsIT {
   private static RunView run(String runbook, Map<String, Object> parameters) {
     String run = ManualStart.execute(sandbox, "a10", runbook, parameters, "an audit");
     RunView view =
-        new Recovery(sandbox, "", "", List.of(), Instant.now())
+        Recovery.watching(sandbox)
             .await(run, "ends", seen -> seen.state().ended() || !seen.held().isEmpty());
     assertThat(view.held()).isEmpty();
     return view;
@@ -178,7 +170,7 @@ final class ManyAccountsIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
+  @OnlyInKillMatrix
   void aWorkerWith200ClientsStaysBelow512Megabytes() {
     sandbox.aws().answerEverything();
     ChildProcess worker =

@@ -8,13 +8,11 @@ import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.PrometheusPrograms;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
@@ -48,8 +46,7 @@ final class MonitoringFilesTest {
   /** Skips where it cannot be had in seconds. */
   private static PrometheusPrograms prometheus() {
     try {
-      return new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-          .fetchPrometheus();
+      return SharedSandbox.tools().fetchPrometheus();
     } catch (RunbookException e) {
       return Assumptions.abort(e.getMessage());
     }

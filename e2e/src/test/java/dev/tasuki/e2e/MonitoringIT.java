@@ -2,13 +2,11 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import io.temporal.worker.MetricsType;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -77,14 +74,7 @@ final class MonitoringIT {
   private Sandbox sandbox() throws IOException {
     Sandbox sandbox =
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
-    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
-    try (InputStream text = MonitoringIT.class.getResourceAsStream("never-good.yaml")) {
-      Files.write(runbooks.resolve("never-good.yaml"), Objects.requireNonNull(text).readAllBytes());
-    }
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
+    OwnRunbook.install("never-good", folder, sandbox);
     sandbox.startApplications();
     return sandbox;
   }
@@ -100,16 +90,10 @@ final class MonitoringIT {
   }
 
   private String get(String url) {
-    try {
-      return http.send(
-              HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString())
-          .body();
-    } catch (IOException e) {
-      throw new AssertionError(url + " does not answer", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    return http.sendAsync(
+            HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString())
+        .join()
+        .body();
   }
 
   private static NavigableSet<String> named() throws IOException {

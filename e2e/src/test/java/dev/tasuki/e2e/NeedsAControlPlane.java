@@ -1,8 +1,6 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.sandbox.tools.ToolsCache;
-import java.util.Locale;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -12,8 +10,7 @@ public final class NeedsAControlPlane implements ExecutionCondition {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext test) {
     try {
-      new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-          .fetchKubernetes();
+      SharedSandbox.tools().fetchKubernetes();
       return ConditionEvaluationResult.enabled("there is one");
     } catch (RunbookException e) {
       if ("true".equals(System.getenv("CI"))) {

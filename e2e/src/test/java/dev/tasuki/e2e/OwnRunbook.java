@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,14 +55,19 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
 
   /** Lets any sandbox know the runbook; returns the folder that it is copied to. */
   static Path install(String id, Path folder, Sandbox sandbox) throws IOException {
-    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
+    Path runbooks = runbooksIn(folder, sandbox);
     try (InputStream text = OwnRunbook.class.getResourceAsStream(id + ".yaml")) {
       Files.write(runbooks.resolve(id + ".yaml"), Objects.requireNonNull(text, id).readAllBytes());
     }
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
+    return runbooks;
+  }
+
+  /** Makes a folder that the sandbox takes its runbooks from. */
+  static Path runbooksIn(Path folder, Sandbox sandbox) throws IOException {
+    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
+    sandbox.configure(
+        yaml ->
+            yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
     return runbooks;
   }
 
@@ -78,7 +82,7 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
 
   /** To wait for a run, and to approve it as Hanako. */
   Recovery watch() {
-    return new Recovery(sandbox, "", "", List.of(), Instant.now());
+    return Recovery.watching(sandbox);
   }
 
   @Override

@@ -41,10 +41,9 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -65,8 +64,8 @@ final class ProvenHistoriesIT {
   private static final String CORDON = "kubernetes.cordon";
   private static final String REASON = "a customer has complained";
 
-  private Sandbox sandbox;
-  private Frontend temporal;
+  @AutoClose private Sandbox sandbox;
+  @AutoClose private Frontend temporal;
   private Iterator<String> nodes;
   private String configured;
 
@@ -106,12 +105,6 @@ final class ProvenHistoriesIT {
     writeToDatabase();
     sandbox.startTemporal();
     startWithKeys(true, "history-1", "history-2");
-  }
-
-  @AfterAll
-  void close() {
-    temporal.close();
-    sandbox.close();
   }
 
   private void prepare(Path folder) throws IOException {
@@ -159,13 +152,7 @@ final class ProvenHistoriesIT {
 
   private DecisionRequest decision(String run, Verdict verdict) {
     RunView.Question asked = other.awaitQuestion(run).questions().getFirst();
-    return new DecisionRequest(
-        asked.gate(),
-        asked.revision(),
-        asked.digest(),
-        verdict,
-        "so",
-        UUID.randomUUID().toString());
+    return DecisionRequest.on(asked, verdict, "so");
   }
 
   /** Without a worker it becomes a signal. */

@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
@@ -116,8 +115,7 @@ final class RealSenders implements AutoCloseable {
 
   /** While {@code meanwhile} runs, a rule of Prometheus fires, and Alertmanager repeats it. */
   void whileFiring(String name, Path folder, Runnable meanwhile) throws IOException {
-    ToolsCache tools =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH);
+    ToolsCache tools = SharedSandbox.tools();
     List<Path> programs;
     try {
       programs = List.of(tools.fetchAlertmanager(), tools.fetchPrometheus().prometheus());

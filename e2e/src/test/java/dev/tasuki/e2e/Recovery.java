@@ -60,6 +60,11 @@ public record Recovery(
     return of(sandbox, object);
   }
 
+  /** Of no node: to wait for any run, and to answer it. */
+  public static Recovery watching(Sandbox sandbox) {
+    return new Recovery(sandbox, "", "", List.of(), Instant.now());
+  }
+
   /** The node of this name, which is made ill. */
   static Recovery of(Sandbox sandbox, String name) {
     return of(sandbox, sandbox.kubernetes().node(name).orElseThrow());
@@ -196,14 +201,7 @@ public record Recovery(
   /** Approves what is asked, as Hanako, until it is confirmed. */
   public void approve(String run) {
     RunView.Question question = awaitQuestion(run).questions().getFirst();
-    DecisionRequest decision =
-        new DecisionRequest(
-            question.gate(),
-            question.revision(),
-            question.digest(),
-            Verdict.APPROVE,
-            "",
-            UUID.randomUUID().toString());
+    DecisionRequest decision = DecisionRequest.on(question, Verdict.APPROVE, "");
     boolean confirmed =
         Await.until(
             PATIENCE,

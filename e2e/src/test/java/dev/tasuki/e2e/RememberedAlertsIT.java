@@ -10,14 +10,9 @@ import dev.tasuki.sandbox.process.Await;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.api.workflowservice.v1.DeleteWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,21 +28,14 @@ final class RememberedAlertsIT {
     for (int i = 0; i < 3; i++) {
       StarterApi.Answer answer =
           sandbox.sendAlert(
-              SampleAlert.nodeNotReady(
-                  sandbox.clusterName(),
-                  "10.0.1.%d:9100".formatted(i),
-                  "firing",
-                  Instant.now(),
-                  new TreeMap<>()));
+              SampleAlert.nodeNotReady(sandbox.clusterName(), "10.0.1.%d:9100".formatted(i)));
       assertThat(answer.body()).contains("\"notStarted\"", "node-replace", "TSK303");
     }
     assertThat(Await.until(SOON, () -> told(sandbox) > 0)).isTrue();
     assertThat(told(sandbox)).isEqualTo(1);
 
     for (String label : List.of("cluster", "node", "node")) {
-      String whole =
-          SampleAlert.nodeNotReady(
-              sandbox.clusterName(), "n1", "firing", Instant.now(), new TreeMap<>());
+      String whole = SampleAlert.nodeNotReady(sandbox.clusterName(), "n1");
       String lacking = whole.replace("\"" + label + "\"", "\"other\"");
       assertThat(sandbox.sendAlert(lacking).body()).contains("has no label");
     }
@@ -81,48 +69,28 @@ final class RememberedAlertsIT {
 
   /** As Temporal does it when the retention of the namespace is over. */
   private static void forget(Sandbox sandbox, String run) {
-    WorkflowServiceStubs stubs = stubs(sandbox);
-    try {
-      var _ =
-          stubs
-              .blockingStub()
-              .deleteWorkflowExecution(
-                  DeleteWorkflowExecutionRequest.newBuilder()
-                      .setNamespace("default")
-                      .setWorkflowExecution(execution(run))
-                      .build());
-    } finally {
-      stubs.shutdownNow();
+    try (Frontend temporal = new Frontend(sandbox)) {
+      temporal.delete(run);
     }
     assertThat(Await.until(SOON, () -> !known(sandbox, run))).isTrue();
   }
 
   private static boolean known(Sandbox sandbox, String run) {
-    WorkflowServiceStubs stubs = stubs(sandbox);
-    try {
+    try (Frontend temporal = new Frontend(sandbox)) {
       var _ =
-          stubs
+          temporal
+              .client()
+              .getWorkflowServiceStubs()
               .blockingStub()
               .describeWorkflowExecution(
                   DescribeWorkflowExecutionRequest.newBuilder()
                       .setNamespace("default")
-                      .setExecution(execution(run))
+                      .setExecution(WorkflowExecution.newBuilder().setWorkflowId(run))
                       .build());
       return true;
     } catch (StatusRuntimeException e) {
       assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
       return false;
-    } finally {
-      stubs.shutdownNow();
     }
-  }
-
-  private static WorkflowExecution execution(String run) {
-    return WorkflowExecution.newBuilder().setWorkflowId(run).build();
-  }
-
-  private static WorkflowServiceStubs stubs(Sandbox sandbox) {
-    return WorkflowServiceStubs.newServiceStubs(
-        WorkflowServiceStubsOptions.newBuilder().setTarget(sandbox.temporalAddress()).build());
   }
 }

@@ -89,13 +89,7 @@ final class RunsIT {
     assertThat(sandbox.api().postAlert("alertmanager", "wrong", recovery.body("firing")).status())
         .isIn(401, 404);
     StarterApi.Answer foreign =
-        sandbox.sendAlert(
-            SampleAlert.nodeNotReady(
-                "somebody-elses-cluster",
-                recovery.node(),
-                "firing",
-                Instant.now(),
-                new TreeMap<>()));
+        sandbox.sendAlert(SampleAlert.nodeNotReady("somebody-elses-cluster", recovery.node()));
     assertThat(foreign.body()).doesNotContain("node-replace:");
     recovery.assertUntouched();
   }
@@ -104,13 +98,7 @@ final class RunsIT {
   void aConfiguredClusterThatTheIntegrationMayNotNameIsRefusedAndStartsNothing(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     StarterApi.Answer answer =
-        sandbox.sendAlert(
-            SampleAlert.nodeNotReady(
-                sandbox.neighbourName(),
-                recovery.node(),
-                "firing",
-                Instant.now(),
-                new TreeMap<>()));
+        sandbox.sendAlert(SampleAlert.nodeNotReady(sandbox.neighbourName(), recovery.node()));
     assertThat(answer.status()).as(answer.body()).isEqualTo(202);
     assertThat(answer.body()).contains("\"runs\":[]", "TSK319", sandbox.neighbourName());
     recovery.assertUntouched();
@@ -151,13 +139,7 @@ final class RunsIT {
             .decide(
                 run,
                 sandbox.person("hanako"),
-                new DecisionRequest(
-                    question.gate(),
-                    question.revision(),
-                    question.digest(),
-                    Verdict.DENY,
-                    "not tonight",
-                    UUID.randomUUID().toString()));
+                DecisionRequest.on(question, Verdict.DENY, "not tonight"));
     assertThat(denied.status()).as(denied.body()).isEqualTo(200);
     RunView end = recovery.awaitEnd(run);
     assertThat(end.state()).isEqualTo(RunState.DENIED);

@@ -16,7 +16,6 @@ import io.temporal.api.operatorservice.v1.RemoveSearchAttributesRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.SearchAttributes;
 import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,18 +61,11 @@ final class SearchAttributesIT {
   @Test
   void runsStartAndAreFoundWhateverSearchAttributesTheNamespaceHas() {
     try (Sandbox sandbox =
-        Sandbox.prepare(
-            SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("found")).withNodes(NODES))) {
-      WorkflowServiceStubs stubs =
-          WorkflowServiceStubs.newServiceStubs(
-              WorkflowServiceStubsOptions.newBuilder()
-                  .setTarget(sandbox.temporalAddress())
-                  .build());
-      try {
-        assertFound(sandbox, stubs);
-      } finally {
-        stubs.shutdownNow();
-      }
+            Sandbox.prepare(
+                SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("found"))
+                    .withNodes(NODES));
+        Frontend temporal = new Frontend(sandbox)) {
+      assertFound(sandbox, temporal.client().getWorkflowServiceStubs());
     }
   }
 

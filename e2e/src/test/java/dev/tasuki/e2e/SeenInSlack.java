@@ -6,8 +6,6 @@ import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -42,6 +40,6 @@ record SeenInSlack(Sandbox sandbox) {
   }
 
   Recovery watch() {
-    return new Recovery(sandbox, "", "", List.of(), Instant.now());
+    return Recovery.watching(sandbox);
   }
 }

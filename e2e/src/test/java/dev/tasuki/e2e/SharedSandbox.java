@@ -2,11 +2,13 @@ package dev.tasuki.e2e;
 
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -86,5 +88,9 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
     } catch (IOException e) {
       throw new UncheckedIOException("no folder for the sandbox", e);
     }
+  }
+
+  static ToolsCache tools() {
+    return new ToolsCache(home(), System.getenv(), _ -> {}, Locale.ENGLISH);
   }
 }

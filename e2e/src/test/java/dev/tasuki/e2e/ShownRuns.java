@@ -45,7 +45,7 @@ final class ShownRuns implements AutoCloseable {
                   0,
                   SandboxOptions.Cluster.STAND_IN,
                   Locale.ENGLISH));
-      withImpatientDrain(home, Files.createDirectory(folder.resolve("runbooks")));
+      withImpatientDrain(home, OwnRunbook.runbooksIn(folder, sandbox));
       sandbox.startApplications();
     } catch (IOException e) {
       throw new UncheckedIOException("no folder for the sandbox", e);
@@ -57,11 +57,6 @@ final class ShownRuns implements AutoCloseable {
     String shipped = Files.readString(home.resolve(SHIPPED));
     Files.writeString(
         runbooks.resolve("node-replace.yaml"), shipped.replace("within: 15m", "within: 5s"));
-    String configuration = Files.readString(sandbox.configuration());
-    Files.writeString(
-        sandbox.configuration(),
-        configuration.replace(
-            "runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
   }
 
   String page(String run) {

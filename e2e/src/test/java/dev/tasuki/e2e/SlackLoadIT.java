@@ -155,7 +155,7 @@ final class SlackLoadIT {
 
   private static void configure(Sandbox sandbox, Path folder, List<String> channels)
       throws IOException {
-    Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
+    Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     String example = Files.readString(SharedSandbox.home().resolve("docs/examples/try-slack.yaml"));
     StringBuilder keys =
         new StringBuilder(
@@ -172,10 +172,6 @@ final class SlackLoadIT {
               .replace("with: {", "with: { channel: " + channels.get(i) + ","));
       keys.append("    - { channel: %s, runbooks: [greet-%d] }\n".formatted(channels.get(i), i));
     }
-    Files.writeString(
-        sandbox.configuration(),
-        Files.readString(sandbox.configuration())
-            .replace("\nslack:\n", keys)
-            .replace("runbooks: []", "runbooks: [" + runbooks + "]"));
+    sandbox.configure(yaml -> yaml.replace("\nslack:\n", keys));
   }
 }

@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import io.temporal.api.history.v1.History;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /** The SQLite file of a sandbox's Temporal server, while that is stopped. */
@@ -44,10 +42,7 @@ record TemporalDatabase(Sandbox sandbox) {
   }
 
   private List<String> execute(List<String> statements) throws IOException, InterruptedException {
-    Path python =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), _ -> {}, Locale.ENGLISH)
-            .fetch()
-            .python();
+    Path python = SharedSandbox.tools().fetch().python();
     Path input = Files.write(sandbox.folder().resolve("statements.sql"), statements);
     ProcessBuilder sqlite =
         new ProcessBuilder(

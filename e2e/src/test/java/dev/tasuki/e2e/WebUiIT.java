@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,24 +32,14 @@ final class WebUiIT {
       "<img src=x onerror=alert(1)><script>alert(2)</script> **bold** [click](javascript:alert(3))"
           + " https://evil.example/x # `code` &lt;b&gt; --force";
 
-  private static ShownRuns runs;
-  private static Chromium browser;
+  @AutoClose private static ShownRuns runs;
+  @AutoClose private static Chromium browser;
 
   @BeforeAll
   static void start() {
     Path chromium = Chromium.find().orElseThrow(() -> new AssertionError(Chromium.MISSING));
     runs = new ShownRuns();
     browser = Chromium.start(chromium, WIDTH, HEIGHT);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (browser != null) {
-      browser.close();
-    }
-    if (runs != null) {
-      runs.close();
-    }
   }
 
   @Test

@@ -1,7 +1,9 @@
 package dev.tasuki.api;
 
 import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunView;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * {@code POST /api/v1/runs/ID/decisions}; {@code digest} whole or a prefix of at least 8
@@ -19,6 +21,17 @@ public record DecisionRequest(
     String clickId,
     Optional<String> confirmation,
     boolean breakGlass) {
+  /** A new click on this question. */
+  public static DecisionRequest on(RunView.Question question, Verdict verdict, String reason) {
+    return new DecisionRequest(
+        question.gate(),
+        question.revision(),
+        question.digest(),
+        verdict,
+        reason,
+        UUID.randomUUID().toString());
+  }
+
   /** A plain answer. */
   public DecisionRequest(
       String gate, int revision, String digest, Verdict verdict, String reason, String clickId) {

@@ -25,6 +25,11 @@ public final class SampleAlert {
     return of("KubeNodeNotReady", cluster, node, status, since, annotations);
   }
 
+  /** One that fires since now, with nothing but the rule's annotations. */
+  public static String nodeNotReady(String cluster, String node) {
+    return nodeNotReady(cluster, node, "firing", Instant.now(), new TreeMap<>());
+  }
+
   /** The same of any name. */
   public static String of(
       String name,

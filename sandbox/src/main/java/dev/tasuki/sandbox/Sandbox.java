@@ -16,9 +16,11 @@ import dev.tasuki.sandbox.systems.SystemsStandIn;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.trial.TrialAlert;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -258,6 +261,11 @@ public final class Sandbox implements AutoCloseable {
 
   public Path configuration() {
     return folder.configuration();
+  }
+
+  /** Edits {@code tasuki.yml}, for the applications that start after it. */
+  public void configure(UnaryOperator<String> edit) throws IOException {
+    Files.writeString(configuration(), edit.apply(Files.readString(configuration())));
   }
 
   /** How a person reaches the cluster with kubectl; absent where it is a stand-in. */

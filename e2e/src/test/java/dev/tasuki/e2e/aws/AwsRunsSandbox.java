@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,15 +67,14 @@ record AwsRunsSandbox(Sandbox sandbox, AwsStandIn aws) implements AutoCloseable 
       Files.setPosixFilePermissions(
           Files.writeString(world.secret("external-id"), "external-" + UUID.randomUUID()),
           PosixFilePermissions.fromString("rw-------"));
-      Files.writeString(
-          sandbox.configuration(),
-          Files.readString(sandbox.configuration())
-              .replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
-              .replace(
-                  "accounts:\n",
-                  accounts.stream()
-                      .map(world::account)
-                      .collect(Collectors.joining("", "accounts:\n", ""))));
+      sandbox.configure(
+          yaml ->
+              yaml.replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
+                  .replace(
+                      "accounts:\n",
+                      accounts.stream()
+                          .map(world::account)
+                          .collect(Collectors.joining("", "accounts:\n", ""))));
       sandbox.startApplications();
       return world;
     } catch (IOException | RuntimeException e) {
@@ -127,7 +125,7 @@ record AwsRunsSandbox(Sandbox sandbox, AwsStandIn aws) implements AutoCloseable 
   }
 
   Recovery watch() {
-    return new Recovery(sandbox, "", "", List.of(), Instant.now());
+    return Recovery.watching(sandbox);
   }
 
   void turnKillSwitch(String person, String action) {

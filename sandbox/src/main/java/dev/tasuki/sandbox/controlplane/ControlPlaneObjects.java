@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.controlplane;
 
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.sandbox.kubernetes.Manifests;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +12,7 @@ final class ControlPlaneObjects {
   private ControlPlaneObjects() {}
 
   static Map<String, Object> namespace(String name) {
-    return Map.of("apiVersion", "v1", "kind", "Namespace", "metadata", Map.of("name", name));
+    return Manifests.named("v1", "Namespace", name, Map.of());
   }
 
   /** A node that kwok plays. */
@@ -23,7 +24,7 @@ final class ControlPlaneObjects {
   }
 
   static Map<String, Object> serviceAccount(String name) {
-    return Map.of("apiVersion", "v1", "kind", "ServiceAccount", "metadata", Map.of("name", name));
+    return Manifests.named("v1", "ServiceAccount", name, Map.of());
   }
 
   private static boolean isUrl(Permission.Rbac permission) {
@@ -32,17 +33,15 @@ final class ControlPlaneObjects {
 
   /** Gives the cluster role of that name to the service account of that name. */
   static Map<String, Object> clusterRoleBinding(String name, String namespace) {
-    return Map.of(
-        "apiVersion",
+    return Manifests.named(
         RBAC + "/v1",
-        "kind",
         "ClusterRoleBinding",
-        "metadata",
-        Map.of("name", name),
-        "roleRef",
-        Map.of("apiGroup", RBAC, "kind", "ClusterRole", "name", name),
-        "subjects",
-        List.of(Map.of("kind", "ServiceAccount", "name", name, "namespace", namespace)));
+        name,
+        Map.of(
+            "roleRef",
+            Map.of("apiGroup", RBAC, "kind", "ClusterRole", "name", name),
+            "subjects",
+            List.of(Map.of("kind", "ServiceAccount", "name", name, "namespace", namespace))));
   }
 
   static Map<String, Object> tokenRequest(long seconds) {

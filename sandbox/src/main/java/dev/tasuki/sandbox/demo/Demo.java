@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** One recovery on a running sandbox. */
@@ -175,13 +174,7 @@ final class Demo {
             .decide(
                 run.id(),
                 sandbox.person(DemoPerson.HANAKO),
-                new DecisionRequest(
-                    question.gate(),
-                    question.revision(),
-                    question.digest(),
-                    Verdict.APPROVE,
-                    "",
-                    UUID.randomUUID().toString()));
+                DecisionRequest.on(question, Verdict.APPROVE, ""));
     view.say(
         answer.status() == 200
             ? messages.text("approved", DemoPerson.HANAKO)

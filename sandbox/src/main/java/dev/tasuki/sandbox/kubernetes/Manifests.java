@@ -2,10 +2,22 @@ package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.json.Json;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The objects of a small cluster, as an API server would show them. */
 public final class Manifests {
   private Manifests() {}
+
+  /** An object of any kind, with these fields beside its name. */
+  public static Map<String, Object> named(
+      String apiVersion, String kind, String name, Map<String, ?> fields) {
+    Map<String, Object> object =
+        new TreeMap<>(
+            Map.of("apiVersion", apiVersion, "kind", kind, "metadata", Map.of("name", name)));
+    object.putAll(fields);
+    return object;
+  }
 
   /**
    * A node that is Ready.
