@@ -2,7 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.Resources;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -15,7 +15,6 @@ import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.Tools;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,10 +135,7 @@ final class AccountLimitsIT {
 
   @Test
   void aNewWorkerFinishesATypedActionWithoutASecondChange() throws IOException {
-    aws.play(
-        Resources.toString(
-            Resources.getResource(AwsStandIn.class, "scenarios/full-volume.yaml"),
-            StandardCharsets.UTF_8));
+    aws.play(ResourceText.of(AwsStandIn.class, "scenarios/full-volume.yaml"));
     Predicate<AwsRequest> grows =
         request -> request.action().equals("ModifyVolume") && !request.parameters().has("DryRun");
     Barrier answer = aws.hold(grows, Moment.AFTER_EFFECT);

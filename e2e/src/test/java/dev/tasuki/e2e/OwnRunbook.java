@@ -6,18 +6,17 @@ import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * A sandbox on a real control plane that knows a runbook of its own, beside this class, and whose
@@ -56,9 +55,8 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
   /** Lets any sandbox know the runbook; returns the folder that it is copied to. */
   static Path install(String id, Path folder, Sandbox sandbox) throws IOException {
     Path runbooks = runbooksIn(folder, sandbox);
-    try (InputStream text = OwnRunbook.class.getResourceAsStream(id + ".yaml")) {
-      Files.write(runbooks.resolve(id + ".yaml"), Objects.requireNonNull(text, id).readAllBytes());
-    }
+    Files.writeString(
+        runbooks.resolve(id + ".yaml"), ResourceText.of(OwnRunbook.class, id + ".yaml"));
     return runbooks;
   }
 

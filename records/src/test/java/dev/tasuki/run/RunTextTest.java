@@ -8,11 +8,10 @@ import static dev.tasuki.run.SampleRuns.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunView.Held;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -225,12 +224,7 @@ class RunTextTest {
     return new RunText(new RunText.Style(Locale.ENGLISH, false, zone));
   }
 
-  private static String golden(String name) throws IOException {
-    try (InputStream file = RunTextTest.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IOException("no golden text " + name);
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String golden(String name) {
+    return ResourceText.of(RunTextTest.class, name);
   }
 }

@@ -1,14 +1,11 @@
 package dev.tasuki.library;
 
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.SourceText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +21,12 @@ public final class ShippedFiles {
   static final String PLACE = "shipped:";
   private static final String SHARED = "shared";
   private static final List<Listed> INDEX =
-      resource("index").lines().filter(line -> !line.isBlank()).distinct().map(Listed::of).toList();
+      ResourceText.of(ShippedFiles.class, "index")
+          .lines()
+          .filter(line -> !line.isBlank())
+          .distinct()
+          .map(Listed::of)
+          .toList();
 
   private ShippedFiles() {}
 
@@ -42,7 +44,8 @@ public final class ShippedFiles {
     }
 
     SourceText read() {
-      return new SourceText(PLACE + id + ending, resource(folder + "/" + id + ending));
+      return new SourceText(
+          PLACE + id + ending, ResourceText.of(ShippedFiles.class, folder + "/" + id + ending));
     }
   }
 
@@ -118,16 +121,5 @@ public final class ShippedFiles {
       }
     }
     return needed;
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = ShippedFiles.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("the shipped library has no file " + name);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

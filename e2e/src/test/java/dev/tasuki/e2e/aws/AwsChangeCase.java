@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.yaml.SourceText;
@@ -38,7 +39,8 @@ record AwsChangeCase(
   static List<AwsChangeCase> all() {
     YamlNode file =
         YamlReader.read(
-                new SourceText("cases.yaml", AwsRunsSandbox.resource("cases.yaml")), new Problems())
+                new SourceText("cases.yaml", ResourceText.of(AwsRunsSandbox.class, "cases.yaml")),
+                new Problems())
             .orElseThrow();
     JsonNode cases = Json.mapper().valueToTree(YamlNode.toJson(file));
     return cases.valueStream().map(entry -> of(entry, entry.path("with"))).toList();

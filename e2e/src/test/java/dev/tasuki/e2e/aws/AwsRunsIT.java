@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.aws.InterruptedAwsRun.PlannedAwsRun;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -86,7 +87,7 @@ final class AwsRunsIT {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     Map<String, String> runbooks = new TreeMap<>();
-    runbooks.put("secret-care", AwsRunsSandbox.resource("secret-care.yaml"));
+    runbooks.put("secret-care", ResourceText.of(AwsRunsSandbox.class, "secret-care.yaml"));
     plans.forEach(plan -> runbooks.put(plan.change().runbookId(), plan.change().runbook()));
     world =
         AwsRunsSandbox.start(
@@ -146,7 +147,7 @@ final class AwsRunsIT {
     world
         .aws()
         .play(
-            AwsRunsSandbox.resource("secret-care-aws.yaml")
+            ResourceText.of(AwsRunsSandbox.class, "secret-care-aws.yaml")
                 .replace("ACCOUNT", WITH_SECRETS)
                 .replace("LARGE", large));
     String run = world.begin("secret-care", WITH_SECRETS);

@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.aws;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.api.CommandRequest;
@@ -20,8 +19,6 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -80,14 +76,6 @@ record AwsRunsSandbox(Sandbox sandbox, AwsStandIn aws) implements AutoCloseable 
     } catch (IOException | RuntimeException e) {
       world.close();
       throw e;
-    }
-  }
-
-  static String resource(String name) {
-    try (InputStream text = AwsRunsSandbox.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(text, name).readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

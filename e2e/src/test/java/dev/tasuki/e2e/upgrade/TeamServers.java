@@ -2,6 +2,7 @@ package dev.tasuki.e2e.upgrade;
 
 import dev.tasuki.installation.Installation;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Application;
@@ -9,9 +10,7 @@ import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.Ports;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * What a team runs: one {@code tasuki.yml}, written for the released version, and workers and
@@ -123,7 +121,7 @@ final class TeamServers implements AutoCloseable {
             Ports.free());
     DemoPerson hanako = sandbox.person(DemoPerson.HANAKO);
     DemoPerson taro = sandbox.person(DemoPerson.TARO);
-    String text = resource("tasuki.yml");
+    String text = ResourceText.of(TeamServers.class, "tasuki.yml");
     for (Map.Entry<String, String> value :
         Map.ofEntries(
                 Map.entry("temporal", sandbox.temporalAddress()),
@@ -143,13 +141,6 @@ final class TeamServers implements AutoCloseable {
     }
     var _ = Files.writeString(own.configuration(), text + keys);
     return own;
-  }
-
-  /** A file beside this class. */
-  static String resource(String name) throws IOException {
-    try (InputStream file = TeamServers.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   @Override

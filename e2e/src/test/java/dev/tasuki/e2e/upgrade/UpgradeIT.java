@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
@@ -89,7 +90,7 @@ final class UpgradeIT {
     // Its definition is over 64 KiB, so that it goes to the payload store.
     Files.writeString(
         team.runbooks().resolve("node-care.yaml"),
-        TeamServers.resource("node-care.yaml")
+        ResourceText.of(TeamServers.class, "node-care.yaml")
             + "summary: "
             + "A long story. ".repeat(6_000)
             + "\n");

@@ -1,17 +1,15 @@
 package dev.tasuki.sandbox.controlplane;
 
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -44,7 +42,9 @@ final class Components {
     this.credentials = ControlPlaneSecrets.make(folder);
     for (String file :
         List.of("audit-policy.yaml", "stages.yaml", "logs.yaml", "containers.yaml")) {
-      Files.writeString(folder.resolve(file), resource(file).replace("FOLDER", folder.toString()));
+      Files.writeString(
+          folder.resolve(file),
+          ResourceText.of(Components.class, file).replace("FOLDER", folder.toString()));
     }
     Files.writeString(containerLog(), "");
   }
@@ -200,13 +200,6 @@ final class Components {
           Files.delete(path);
         }
       }
-    }
-  }
-
-  private static String resource(String name) throws IOException {
-    try (InputStream content = Components.class.getResourceAsStream(name)) {
-      return new String(
-          Objects.requireNonNull(content, name).readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

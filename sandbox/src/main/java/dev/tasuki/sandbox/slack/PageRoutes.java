@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.installation.Release;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.standin.Content;
 import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
 import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
@@ -37,10 +37,10 @@ final class PageRoutes {
       return file("text/html", page.shell(options.users())).with("Content-Security-Policy", POLICY);
     }
     if (reads && path.equals("/page.js")) {
-      return file("text/javascript", Release.text(PageRoutes.class, "page.js"));
+      return file("text/javascript", ResourceText.of(PageRoutes.class, "page.js"));
     }
     if (reads && path.equals("/page.css")) {
-      return file("text/css", Release.text(PageRoutes.class, "page.css"));
+      return file("text/css", ResourceText.of(PageRoutes.class, "page.css"));
     }
     if (!request.headers().containsKey(OURS)) {
       return Response.text(404, "there is nothing here");

@@ -1,13 +1,11 @@
 package dev.tasuki.sandbox.awsaction;
 
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.yaml.SourceText;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -36,18 +34,10 @@ record ActionRow(SortedMap<String, Object> keys) {
   static List<ActionRow> read(String file) {
     Problems problems = new Problems();
     Object rows =
-        YamlReader.read(new SourceText(file, resource(file)), problems)
+        YamlReader.read(new SourceText(file, ResourceText.of(ActionRow.class, file)), problems)
             .map(YamlNode::toJson)
             .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
     return Tree.maps(rows).stream().map(ActionRow::new).toList();
-  }
-
-  static String resource(String name) {
-    try (var in = ActionRow.class.getResourceAsStream(name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   static ActionRow named(String name) {

@@ -15,6 +15,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.aws.AwsStandIn;
 import dev.tasuki.sandbox.aws.AwsStandIns;
 import dev.tasuki.sandbox.process.Await;
@@ -104,7 +105,8 @@ final class RehearsedAccount implements AutoCloseable {
     guarded = false;
     shop = "typed" + NAMES.incrementAndGet();
     aws.play(
-        ActionRow.resource(
+        ResourceText.of(
+                ActionRow.class,
                 "/dev/tasuki/sandbox/aws/scenarios/" + forward.text("scenario") + ".yaml")
             .replace("shop", shop));
     if (forward.has("later")) {

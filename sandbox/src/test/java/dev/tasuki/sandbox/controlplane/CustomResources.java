@@ -1,14 +1,10 @@
 package dev.tasuki.sandbox.controlplane;
 
+import dev.tasuki.message.ResourceText;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Kinds whose controllers cannot run here: their definitions are real, a test plays the rest. */
@@ -30,7 +26,9 @@ final class CustomResources {
    */
   static CustomResources install(Shop shop, String file, String apiVersion, String kind) {
     HasMetadata definition =
-        shop.client().getKubernetesSerialization().unmarshal(text(file), HasMetadata.class);
+        shop.client()
+            .getKubernetesSerialization()
+            .unmarshal(ResourceText.of(CustomResources.class, file), HasMetadata.class);
     try {
       shop.client().resource(definition).create();
     } catch (KubernetesClientException e) {
@@ -44,15 +42,6 @@ final class CustomResources {
                 && shop.client().getApiResources(apiVersion).getResources().stream()
                     .anyMatch(resource -> kind.equals(resource.getKind())));
     return new CustomResources(shop, apiVersion, kind);
-  }
-
-  private static String text(String file) {
-    try (InputStream content = CustomResources.class.getResourceAsStream(file)) {
-      return new String(
-          Objects.requireNonNull(content, file).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   GenericKubernetesResource get(String name) {

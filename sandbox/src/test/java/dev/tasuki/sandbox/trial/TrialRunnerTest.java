@@ -2,9 +2,8 @@ package dev.tasuki.sandbox.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.message.ResourceText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,11 +62,8 @@ final class TrialRunnerTest {
         .replaceAll("\\.\\d{3}Z", "Z");
   }
 
-  private static String golden(String name) throws IOException {
-    try (InputStream in = TrialRunnerTest.class.getResourceAsStream(name)) {
-      assertThat(in).as(name).isNotNull();
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String golden(String name) {
+    return ResourceText.of(TrialRunnerTest.class, name);
   }
 
   @Test
