@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activity.LoopbackServer;
 import dev.tasuki.aws.sdk.SdkCalls;
+import dev.tasuki.configuration.AccountLimits;
 import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import java.io.IOException;
@@ -63,7 +64,10 @@ final class FakeAws implements AutoCloseable {
         endpoint,
         Optional.of(new SecretReference("env:ID")),
         Optional.of(new SecretReference("env:KEY")),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        AccountLimits.DEFAULT);
   }
 
   /** As Auto Scaling sees the instance; empty: in no group. */

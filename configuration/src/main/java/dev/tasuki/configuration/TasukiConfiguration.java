@@ -100,29 +100,6 @@ public record TasukiConfiguration(
     public Cluster {
       mayChange = List.copyOf(mayChange);
     }
-
-    /** One in which nothing guarded may be changed. */
-    public Cluster(
-        String name,
-        String environment,
-        String account,
-        String region,
-        String owner,
-        ClusterAccess access,
-        Optional<ClusterAccess> change,
-        Optional<String> pool) {
-      this(
-          name,
-          environment,
-          account,
-          region,
-          owner,
-          access,
-          change,
-          pool,
-          List.of(),
-          Optional.empty());
-    }
   }
 
   /**
@@ -151,32 +128,6 @@ public record TasukiConfiguration(
       AccountLimits limits) {
     public Account {
       regions = List.copyOf(regions);
-    }
-
-    /** One without roles, with the default limits. */
-    public Account(
-        String name,
-        String environment,
-        String id,
-        String owner,
-        List<String> regions,
-        Optional<String> endpoint,
-        Optional<SecretReference> accessKeyId,
-        Optional<SecretReference> secretAccessKey,
-        Optional<String> pool) {
-      this(
-          name,
-          environment,
-          id,
-          owner,
-          regions,
-          endpoint,
-          accessKeyId,
-          secretAccessKey,
-          pool,
-          Optional.empty(),
-          Optional.empty(),
-          AccountLimits.DEFAULT);
     }
 
     /** That of its first region. */
@@ -255,18 +206,9 @@ public record TasukiConfiguration(
       tokens = List.copyOf(tokens);
     }
 
-    /** One who is reached by Slack alone. */
-    public Member(
-        String name,
-        Optional<String> slackUser,
-        List<Token> tokens,
-        Optional<Substitute> substitute) {
-      this(name, slackUser, tokens, substitute, Contact.NONE);
-    }
-
     /** One who is there. */
     public Member(String name, Optional<String> slackUser, List<Token> tokens) {
-      this(name, slackUser, tokens, Optional.empty());
+      this(name, slackUser, tokens, Optional.empty(), Contact.NONE);
     }
   }
 
@@ -440,12 +382,6 @@ public record TasukiConfiguration(
 
     /** Less than were measured with a heap of 192 MB: docs/performance.md. */
     static final int CACHED_RUNS = 300;
-
-    /** One that keeps as many runs in memory as the launcher gives it room for. */
-    public Management(
-        String host, int managementPort, List<String> pools, Optional<Instant> restoredAt) {
-      this(host, managementPort, pools, restoredAt, CACHED_RUNS);
-    }
 
     public Management {
       pools = List.copyOf(pools);

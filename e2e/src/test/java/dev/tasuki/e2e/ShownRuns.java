@@ -98,7 +98,6 @@ final class ShownRuns implements AutoCloseable {
     sandbox.allowEvictions();
   }
 
-  /** One of them. */
   final class Shown {
     private final Recovery recovery;
     private final String run;

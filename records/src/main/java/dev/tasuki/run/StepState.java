@@ -2,7 +2,6 @@ package dev.tasuki.run;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** The state of a step. */
 public enum StepState {
   PENDING("pending"),
   WAITING("waiting"),

@@ -29,11 +29,6 @@ public final class Stopped {
             .orElse("tasuki freezes"));
   }
 
-  /** How a way on is typed, wherever the command stands. */
-  public static String command(RunView view, Held held, String way) {
-    return NextCommand.way(view, held, way).getFirst().substring("./".length());
-  }
-
   /** Whether a freeze is what the step waits for. */
   public static boolean frozen(Held held) {
     return held.code().equals(RunbookError.FROZEN.id());

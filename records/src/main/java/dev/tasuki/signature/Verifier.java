@@ -47,11 +47,6 @@ public final class Verifier {
     return Optional.ofNullable(keys.get(id)).map(KeyText::write);
   }
 
-  /** Whether it knows no key, and so refuses everything. */
-  public boolean isEmpty() {
-    return keys.isEmpty();
-  }
-
   /**
    * What was signed.
    *

@@ -12,8 +12,6 @@ import dev.tasuki.outline.Outline;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.pinned.PinnedActions;
 import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.problem.Problem;
-import dev.tasuki.problem.Severity;
 import dev.tasuki.yaml.SourceText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,20 +23,14 @@ import java.util.TreeMap;
 public final class CheckedRunbook {
   private final SourceText source;
   private final Linked linked;
-  private final List<Problem> warnings;
   private final Translations translations;
   private final Catalogue catalogue;
 
-  CheckedRunbook(
-      SourceText source,
-      Linked linked,
-      List<Problem> problems,
-      Translations translations,
-      Catalogue catalogue) {
+  CheckedRunbook(SourceText source, Linked linked, Translations translations, Catalogue catalogue) {
+
     this.source = source;
     this.linked = linked;
-    this.warnings =
-        problems.stream().filter(problem -> problem.severity() == Severity.WARNING).toList();
+
     this.translations = translations;
     this.catalogue = catalogue;
   }
@@ -60,10 +52,6 @@ public final class CheckedRunbook {
    */
   public RunbookDefinition definition(String language) {
     return translations.into(language).of(definition());
-  }
-
-  public List<Problem> warnings() {
-    return warnings;
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.configuration.AccountLimits;
 import dev.tasuki.configuration.AccountRole.Narrowing;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.json.Json;
@@ -28,7 +29,10 @@ class SessionPoliciesTest {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          AccountLimits.DEFAULT);
 
   @ParameterizedTest
   @CsvSource(

@@ -300,6 +300,8 @@ final class StarterFixture implements AutoCloseable {
               ClusterAccess.of(
                   new ClusterAccess.Login.Kubeconfig(Optional.empty(), Optional.empty())),
               Optional.empty(),
+              Optional.empty(),
+              List.of(),
               Optional.empty()));
     }
     SortedMap<String, TasukiConfiguration.Member> members = new TreeMap<>();
@@ -338,7 +340,7 @@ final class StarterFixture implements AutoCloseable {
         "http://127.0.0.1:1",
         alerts,
         new TasukiConfiguration.Management(
-            "127.0.0.1", freePort(), List.of("default"), Optional.empty()),
+            "127.0.0.1", freePort(), List.of("default"), Optional.empty(), 10),
         new TasukiConfiguration.Listen("127.0.0.1", freePort(), freePort()),
         Optional.empty(),
         keys(),

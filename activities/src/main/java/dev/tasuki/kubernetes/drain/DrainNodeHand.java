@@ -18,7 +18,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Drains a node. */
 public record DrainNodeHand(KubernetesClients clients, InstantSource clock)
     implements PreparingHand<Input, Output> {
   private static final int SHOWN_COMPLAINTS = 5;

@@ -101,7 +101,16 @@ final class RecordingApi implements AutoCloseable {
 
   static Cluster cluster(String name, ClusterAccess reads, Optional<ClusterAccess> changes) {
     return new Cluster(
-        name, "production", "shop", "eu-west-1", "", reads, changes, Optional.empty());
+        name,
+        "production",
+        "shop",
+        "eu-west-1",
+        "",
+        reads,
+        changes,
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   @Override

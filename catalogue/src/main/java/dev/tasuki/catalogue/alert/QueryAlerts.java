@@ -56,7 +56,6 @@ public final class QueryAlerts {
     }
   }
 
-  /** One alert. */
   public record Alert(
       @Describe(value = "Its label alertname.", example = "KubeNodeNotReady") @Bounds(max = "253")
           String name,

@@ -49,7 +49,6 @@ public final class FindTickets {
     }
   }
 
-  /** One ticket. */
   public record FoundTicket(
       @SameAs(CreateTicket.Output.class) String id,
       @Describe(value = "Its title.", example = "Checkout fails") @Bounds(max = "250") String title,

@@ -82,7 +82,6 @@ public final class InspectTls {
     }
   }
 
-  /** One certificate of a chain. */
   public record ChainCertificate(
       @Describe(value = "Whose it is.", example = "CN=shop.example.com") @Bounds(max = "512")
           String subject,

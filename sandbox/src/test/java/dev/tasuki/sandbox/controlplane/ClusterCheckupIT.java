@@ -39,7 +39,16 @@ class ClusterCheckupIT {
   private List<Diagnosis> look(ApiAccess reads, ApiAccess changes) throws IOException {
     Cluster cluster =
         new Cluster(
-            "real", "test", "", "", "", by(reads), Optional.of(by(changes)), Optional.empty());
+            "real",
+            "test",
+            "",
+            "",
+            "",
+            by(reads),
+            Optional.of(by(changes)),
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
     SortedMap<String, ClusterRoles> roles = new TreeMap<>(Map.of(RUNBOOK, needed()));
     try (ConfiguredClusters clusters =
         new ConfiguredClusters(new TreeMap<>(Map.of("real", cluster)))) {

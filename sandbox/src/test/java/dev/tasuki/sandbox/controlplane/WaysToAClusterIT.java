@@ -50,7 +50,17 @@ class WaysToAClusterIT {
   /** Lists nodes by that way; who is on EKS has the reader's token. */
   private static void list(ClusterAccess access) {
     Cluster cluster =
-        new Cluster("real", "test", "", "", "", access, Optional.empty(), Optional.empty());
+        new Cluster(
+            "real",
+            "test",
+            "",
+            "",
+            "",
+            access,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
     try (ConfiguredClusters clusters =
         new ConfiguredClusters(
             new TreeMap<>(Map.of("real", cluster)),

@@ -6,7 +6,6 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 
-/** An Event. */
 @TypeName("kubernetes.Event")
 public record FlatEvent(
     @JsonUnwrapped ObjectHead head,

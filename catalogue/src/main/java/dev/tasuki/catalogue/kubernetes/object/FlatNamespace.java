@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
 
-/** A Namespace. */
 @TypeName("kubernetes.Namespace")
 public record FlatNamespace(
     @JsonUnwrapped ObjectHead head,

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A Node. */
 @TypeName("kubernetes.Node")
 public record FlatNode(
     @JsonUnwrapped ObjectHead head,

@@ -9,7 +9,6 @@ import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
 
-/** A Pod. */
 @TypeName("kubernetes.Pod")
 public record FlatPod(
     @JsonUnwrapped ObjectHead head,

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A Service. */
 @TypeName("kubernetes.Service")
 public record FlatService(
     @JsonUnwrapped ObjectHead head,

@@ -18,7 +18,6 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Bodies in XML. */
 final class XmlBodies {
   private XmlBodies() {}
 
