@@ -1,13 +1,7 @@
 package dev.tasuki.cli;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import dev.tasuki.sandbox.standin.LoopbackHttp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,28 +10,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A starter that answers what it was told to, and records what it was asked. */
 final class RecordingStarter implements AutoCloseable {
-  private final HttpServer server;
-  private final ConcurrentSkipListMap<String, Answer> answers = new ConcurrentSkipListMap<>();
+
+  private final ConcurrentSkipListMap<String, LoopbackHttp.Response> answers =
+      new ConcurrentSkipListMap<>();
   final List<Request> requests = new CopyOnWriteArrayList<>();
 
   /** What came in. */
   record Request(String line, String authorization, String body) {}
 
-  private record Answer(int status, String body) {}
-
-  RecordingStarter() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    server.createContext("/", this::handle);
-    server.start();
-  }
-
-  private String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
-  }
+  private final LoopbackHttp server = LoopbackHttp.start(0, this::handle);
 
   /** A command off a terminal, to this starter. */
   CommandRun run(String... arguments) {
@@ -50,12 +31,14 @@ final class RecordingStarter implements AutoCloseable {
   }
 
   private Map<String, String> environment() {
-    return Map.of("TASUKI_SERVER", url(), "TASUKI_TOKEN", "t0ken");
+    return Map.of("TASUKI_SERVER", server.url(), "TASUKI_TOKEN", "t0ken");
   }
 
   /** Answers a line such as {@code GET /api/v1/runs} with this status and value. */
   void answer(String line, int status, Object body) {
-    answers.put(line, new Answer(status, body instanceof String text ? text : Json.write(body)));
+    answers.put(
+        line,
+        LoopbackHttp.Response.text(status, body instanceof String text ? text : Json.write(body)));
   }
 
   List<String> bodies(String method) {
@@ -70,24 +53,18 @@ final class RecordingStarter implements AutoCloseable {
     return Json.read(bodies("POST").getFirst(), type);
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    String line = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    requests.add(
-        new Request(
-            line,
-            Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization")).orElse(""),
-            body));
-    Answer answer = Optional.ofNullable(answers.get(line)).orElse(new Answer(404, "nothing here"));
-    byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(answer.status(), bytes.length);
-    try (exchange) {
-      exchange.getResponseBody().write(bytes);
-    }
+  private Optional<LoopbackHttp.Response> handle(LoopbackHttp.Request request) {
+    String line =
+        request.method()
+            + " "
+            + request.rawPath()
+            + (request.query().isEmpty() ? "" : "?" + request.query());
+    requests.add(new Request(line, request.header("authorization"), request.body().text()));
+    return Optional.of(answers.getOrDefault(line, LoopbackHttp.Response.text(404, "nothing here")));
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

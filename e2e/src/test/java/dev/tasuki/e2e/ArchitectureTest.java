@@ -3,20 +3,17 @@ package dev.tasuki.e2e;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
-import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,138 +118,79 @@ final class ArchitectureTest {
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("dev.tasuki");
 
+  private static DescribedPredicate<JavaClass> in(String[]... rooms) {
+    return resideInAnyPackage(Stream.of(rooms).flatMap(Arrays::stream).toArray(String[]::new));
+  }
+
+  private static void assertKnowNone(
+      DescribedPredicate<JavaClass> these, DescribedPredicate<JavaClass> others) {
+    noClasses().that(these).should().dependOnClassesThat(others).check(HOUSE);
+  }
+
   @Test
   void everyRoomIsKnownHere() {
-    String[] all =
-        Stream.of(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, JOURNAL_STORES, BENCH)
-            .flatMap(Arrays::stream)
-            .toArray(String[]::new);
-    classes().should().resideInAnyPackage(all).check(HOUSE);
+    assertThat(HOUSE)
+        .allMatch(in(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, JOURNAL_STORES, BENCH));
     // A scan that sees nothing would pass everything.
     assertThat(HOUSE.size()).isGreaterThan(250);
   }
 
   @Test
   void theSharedModulesKnowNothingAboveThem() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(SHARED)
-        .should()
-        .dependOnClassesThat(
-            are(
-                resideInAnyPackage(WORKFLOWS)
-                    .or(resideInAnyPackage(ACTIVITIES))
-                    .or(resideInAnyPackage(APPLICATIONS))
-                    .or(
-                        resideInAnyPackage(
-                            "io.temporal..",
-                            "software.amazon..",
-                            "io.fabric8..",
-                            "com.slack..",
-                            "io.micronaut.."))))
-        .check(HOUSE);
+    assertKnowNone(in(SHARED), in(WORKFLOWS, ACTIVITIES, APPLICATIONS));
+    assertKnowNone(
+        in(SHARED),
+        resideInAnyPackage(
+            "io.temporal..", "software.amazon..", "io.fabric8..", "com.slack..", "io.micronaut.."));
   }
 
   @Test
   void workflowsKnowOnlyTheDefinitions() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(WORKFLOWS)
-        .should()
-        .dependOnClassesThat(
-            are(resideInAnyPackage(ACTIVITIES).or(resideInAnyPackage(APPLICATIONS))))
-        .check(HOUSE);
+    assertKnowNone(in(WORKFLOWS), in(ACTIVITIES, APPLICATIONS));
   }
 
   @Test
   void theBenchKnowsOnlyTheDefinitionsAndTheWorkflowsAndNobodyKnowsIt() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(BENCH)
-        .should()
-        .dependOnClassesThat(
-            are(resideInAnyPackage(ACTIVITIES).or(resideInAnyPackage(APPLICATIONS))))
-        .check(HOUSE);
-    noClasses()
-        .that()
-        .resideOutsideOfPackages(BENCH)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(BENCH)
-        .check(HOUSE);
+    assertKnowNone(in(BENCH), in(ACTIVITIES, APPLICATIONS));
+    assertKnowNone(not(in(BENCH)), in(BENCH));
   }
 
   @Test
   void theInterpreterKnowsNoTemporal() {
-    noClasses()
-        .that()
-        .resideInAPackage("dev.tasuki.interpreter..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("io.temporal..", "dev.tasuki.workflow..")
-        .check(HOUSE);
+    assertKnowNone(
+        resideInAnyPackage("dev.tasuki.interpreter.."),
+        resideInAnyPackage("io.temporal..", "dev.tasuki.workflow..", "dev.tasuki.handler.."));
   }
 
   @Test
   void handsKnowNeitherTheInterpreterNorTheApplications() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(ACTIVITIES)
-        .should()
-        .dependOnClassesThat(
-            are(
-                resideInAnyPackage(WORKFLOWS)
-                    .or(resideInAnyPackage(APPLICATIONS))
-                    .or(resideInAnyPackage("io.micronaut.."))))
-        .check(HOUSE);
+    assertKnowNone(
+        in(ACTIVITIES), in(WORKFLOWS, APPLICATIONS).or(resideInAnyPackage("io.micronaut..")));
   }
 
   @Test
   void eachSystemsClientStaysInItsRoom() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(ACTIVITIES)
-        .and()
-        .resideOutsideOfPackages("dev.tasuki.aws..", "dev.tasuki.activity..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("software.amazon..")
-        .check(HOUSE);
-    noClasses()
-        .that()
-        .resideInAnyPackage(ACTIVITIES)
-        .and()
-        .resideOutsideOfPackages("dev.tasuki.slack..", "dev.tasuki.activity..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("com.slack..")
-        .check(HOUSE);
+    assertKnowNone(
+        in(ACTIVITIES).and(not(resideInAnyPackage("dev.tasuki.aws..", "dev.tasuki.activity.."))),
+        resideInAnyPackage("software.amazon.."));
+    assertKnowNone(
+        in(ACTIVITIES).and(not(resideInAnyPackage("dev.tasuki.slack..", "dev.tasuki.activity.."))),
+        resideInAnyPackage("com.slack.."));
   }
 
   @Test
   void theStarterHoldsNoHandsAndNoClouds() {
-    noClasses()
-        .that()
-        .resideInAPackage("dev.tasuki.starter..")
-        .should()
-        .dependOnClassesThat(
-            are(
-                resideInAnyPackage(ACTIVITIES)
-                    .or(
-                        resideInAnyPackage(
-                            "dev.tasuki.worker..", "software.amazon..", "io.fabric8.."))))
-        .check(HOUSE);
+    assertKnowNone(
+        resideInAnyPackage("dev.tasuki.starter.."),
+        in(ACTIVITIES)
+            .or(resideInAnyPackage("dev.tasuki.worker..", "software.amazon..", "io.fabric8..")));
   }
 
   @Test
   void onlyTheApplicationsKnowMicronaut() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages("dev.tasuki.worker..", "dev.tasuki.starter..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.micronaut..")
-        .check(HOUSE);
+    assertKnowNone(
+        not(resideInAnyPackage("dev.tasuki.worker..", "dev.tasuki.starter..")),
+        resideInAnyPackage("io.micronaut.."));
   }
 
   @Test
@@ -289,19 +227,7 @@ final class ArchitectureTest {
 
   @Test
   void everyRoomIsNullMarked() {
-    classes()
-        .should(
-            new ArchCondition<>("stand in a @NullMarked package") {
-              @Override
-              public void check(JavaClass item, ConditionEvents events) {
-                boolean marked =
-                    item.getPackage().tryGetAnnotationOfType(NullMarked.class).isPresent();
-                events.add(
-                    new SimpleConditionEvent(
-                        item, marked, item.getPackageName() + " of " + item.getName()));
-              }
-            })
-        .check(HOUSE);
+    assertThat(HOUSE).allMatch(type -> type.getPackage().isAnnotatedWith(NullMarked.class));
   }
 
   @Test
@@ -311,13 +237,11 @@ final class ArchitectureTest {
     List<String> hosts =
         List.of(
             "repo.maven." + "apache", "pypi." + "org", "registry." + "npmjs", "proxy." + "golang");
-    Process list =
-        new ProcessBuilder("git", "-C", home.toString(), "ls-files")
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
     List<String> files =
-        new String(list.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-    assertThat(list.waitFor()).as("git ls-files in %s", home).isZero();
+        ProgramOutput.of(List.of("git", "-C", home.toString(), "ls-files"))
+            .ofSuccess()
+            .lines()
+            .toList();
     assertThat(files)
         .isNotEmpty()
         .allSatisfy(

@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -14,9 +13,7 @@ import dev.tasuki.sandbox.slack.EphemeralMessage;
 import dev.tasuki.sandbox.slack.Signing;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -90,22 +87,7 @@ final class ClicksIT {
   }
 
   private static ChannelMessage question(Sandbox sandbox, String run) {
-    List<ChannelMessage> found = new ArrayList<>();
-    Await.until(
-        SOON,
-        () -> {
-          find(sandbox, run).ifPresent(found::add);
-          return !found.isEmpty();
-        });
-    assertThat(found).as("the question of %s is in the channel", run).isNotEmpty();
-    return found.getFirst();
-  }
-
-  private static Optional<ChannelMessage> find(Sandbox sandbox, String run) {
-    return sandbox.slack().standIn().messages().reversed().stream()
-        .filter(message -> Json.write(message.blocks()).contains(run))
-        .filter(message -> Json.write(message.blocks()).contains(QuestionReference.APPROVE))
-        .findFirst();
+    return new SeenInSlack(sandbox).message(run, QuestionReference.APPROVE);
   }
 
   private static void assertTold(SlackStandIn slack, String user, String words) {
@@ -128,18 +110,11 @@ final class ClicksIT {
 
   /** The run that this person was told of last. */
   private static String started(SlackStandIn slack, String user) {
-    List<String> ids = new ArrayList<>();
-    Await.until(
-        SOON,
-        () -> {
-          told(slack, user).stream()
-              .filter(text -> text.contains("Started"))
-              .map(text -> text.replaceAll("(?s).*Started `([^`]+)`.*", "$1"))
-              .forEach(ids::add);
-          return !ids.isEmpty();
-        });
-    assertThat(ids).as("told: %s", told(slack, user)).isNotEmpty();
-    return ids.getLast();
+    return UnattendedSandbox.await(
+            () -> told(slack, user).stream().filter(text -> text.contains("Started")).toList(),
+            all -> !all.isEmpty())
+        .getLast()
+        .replaceAll("(?s).*Started `([^`]+)`.*", "$1");
   }
 
   private static List<String> told(SlackStandIn slack, String user) {

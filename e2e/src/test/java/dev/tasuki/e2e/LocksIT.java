@@ -11,9 +11,9 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -77,12 +77,8 @@ final class LocksIT {
   }
 
   private static String waitsFor(Sandbox sandbox, String run) {
-    StarterApi.Answer answer =
-        sandbox
-            .api()
-            .get("/api/v1/runs?since=1h&person=alert:main&state=waiting", sandbox.person("hanako"));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    return Json.read(answer.body(), JsonNode.class)
+    return Recovery.read(
+            sandbox, "/api/v1/runs?since=1h&person=alert:main&state=waiting", JsonNode.class)
         .valueStream()
         .filter(line -> line.path("id").asText().equals(run))
         .map(line -> line.path("waitsFor").asText() + " " + line.path("lock").asText())
@@ -100,13 +96,8 @@ final class LocksIT {
   }
 
   private static Optional<LockSummary> lock(Sandbox sandbox, String key) {
-    StarterApi.Answer answer = sandbox.api().get("/api/v1/locks", sandbox.person("hanako"));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    List<LockSummary> all =
-        Json.read(answer.body(), JsonNode.class)
-            .valueStream()
-            .map(lock -> Json.read(lock.toString(), LockSummary.class))
-            .toList();
-    return all.stream().filter(lock -> lock.key().equals(key)).findFirst();
+    return Stream.of(Recovery.read(sandbox, "/api/v1/locks", LockSummary[].class))
+        .filter(lock -> lock.key().equals(key))
+        .findFirst();
   }
 }

@@ -4,16 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Ports;
+import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -24,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 
@@ -35,26 +34,21 @@ final class RealSenders implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Sandbox sandbox;
-  private final HttpServer certificates;
+  private final LoopbackHttp certificates;
 
-  RealSenders(Sandbox sandbox) throws IOException {
+  RealSenders(Sandbox sandbox) {
     this.sandbox = sandbox;
     // On one port, moto knows the service of a request only by its credentials.
-    certificates = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    certificates.createContext(
-        "/",
-        exchange -> {
-          byte[] pem = answer(moto("sns", exchange.getRequestURI().getPath())).getBytes(UTF_8);
-          exchange.sendResponseHeaders(200, pem.length);
-          exchange.getResponseBody().write(pem);
-          exchange.close();
-        });
-    certificates.start();
+    certificates =
+        LoopbackHttp.start(
+            0,
+            request ->
+                Optional.of(LoopbackHttp.Response.text(200, answer(moto("sns", request.path())))));
     sqs("CreateQueue", Map.of("QueueName", "alerts"));
   }
 
   String snsEndpoint() {
-    return "http://127.0.0.1:" + certificates.getAddress().getPort();
+    return certificates.url();
   }
 
   String queue() {
@@ -178,7 +172,7 @@ final class RealSenders implements AutoCloseable {
 
   @Override
   public void close() {
-    certificates.stop(0);
+    certificates.close();
     http.close();
   }
 }

@@ -12,6 +12,7 @@ import dev.tasuki.record.Verdict;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -240,6 +241,13 @@ public record Recovery(
                     way == WayOn.ABORT,
                     "it is to be so",
                     UUID.randomUUID().toString())));
+  }
+
+  /** What Hanako is answered at this path of the API. */
+  static <T> T read(Sandbox sandbox, String path, Class<T> type) {
+    StarterApi.Answer answer = sandbox.api().get(path, sandbox.person(DemoPerson.HANAKO));
+    done(answer);
+    return Json.read(answer.body(), type);
   }
 
   public static void done(StarterApi.Answer answer) {

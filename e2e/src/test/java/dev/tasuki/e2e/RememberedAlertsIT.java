@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -22,31 +21,27 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(600)
 final class RememberedAlertsIT {
   private static final Duration SOON = Duration.ofMinutes(1);
+  private static final String NOTHING = "Nothing was started";
 
   @Test
   void peopleAreToldOnceOfAnAlertThatStartsNothing(Sandbox sandbox) {
+    SeenInSlack seen = new SeenInSlack(sandbox);
     for (int i = 0; i < 3; i++) {
       StarterApi.Answer answer =
           sandbox.sendAlert(
               SampleAlert.nodeNotReady(sandbox.clusterName(), "10.0.1.%d:9100".formatted(i)));
       assertThat(answer.body()).contains("\"notStarted\"", "node-replace", "TSK303");
     }
-    assertThat(Await.until(SOON, () -> told(sandbox) > 0)).isTrue();
-    assertThat(told(sandbox)).isEqualTo(1);
+    assertThat(Await.until(SOON, () -> seen.count(NOTHING) > 0)).isTrue();
+    assertThat(seen.count(NOTHING)).isEqualTo(1);
 
     for (String label : List.of("cluster", "node", "node")) {
       String whole = SampleAlert.nodeNotReady(sandbox.clusterName(), "n1");
       String lacking = whole.replace("\"" + label + "\"", "\"other\"");
       assertThat(sandbox.sendAlert(lacking).body()).contains("has no label");
     }
-    assertThat(Await.until(SOON, () -> told(sandbox) >= 3)).isTrue();
-    assertThat(told(sandbox)).as("each missing label is told once").isEqualTo(3);
-  }
-
-  private static long told(Sandbox sandbox) {
-    return sandbox.slack().standIn().messages().stream()
-        .filter(message -> Json.write(message.blocks()).contains("Nothing was started"))
-        .count();
+    assertThat(Await.until(SOON, () -> seen.count(NOTHING) >= 3)).isTrue();
+    assertThat(seen.count(NOTHING)).as("each missing label is told once").isEqualTo(3);
   }
 
   @Test

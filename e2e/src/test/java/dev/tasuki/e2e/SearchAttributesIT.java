@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.workflow.RunAttributes;
 import dev.tasuki.workflow.RunTags;
 import io.temporal.api.enums.v1.IndexedValueType;
@@ -17,7 +16,6 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.common.SearchAttributes;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OnlyInKillMatrix
 final class SearchAttributesIT {
   private static final int NODES = 30;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final SortedMap<String, IndexedValueType> OURS =
       new TreeMap<>(Map.of(RunTags.KEY.getName(), RunTags.KEY.getValueType()));
   private static final SortedMap<String, IndexedValueType> FORMER =
@@ -105,19 +102,14 @@ final class SearchAttributesIT {
 
   /** All of them, by their state and by their target; what the command says by state. */
   private static String awaitListed(Cli cli, List<String> runs) {
-    String[] said = {""};
-    boolean listed =
-        Await.until(
-            PATIENCE,
-            () -> {
-              said[0] = cli.say("runs", "--state", "waiting");
-              return runs.stream().allMatch(said[0]::contains);
-            });
-    assertThat(listed).as("%s in %s", runs, said[0]).isTrue();
+    String said =
+        UnattendedSandbox.await(
+            () -> cli.say("runs", "--state", "waiting"),
+            text -> runs.stream().allMatch(text::contains));
     assertThat(cli.say("runs", "--target", "prod-a"))
         .contains(runs)
         .contains("execute", "alert:main");
-    return said[0];
+    return said;
   }
 
   /** A starter notices by itself within a minute; one that begins knows at once. */

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
@@ -41,5 +42,12 @@ record SeenInSlack(Sandbox sandbox) {
 
   Recovery watch() {
     return Recovery.watching(sandbox);
+  }
+
+  /** How many messages of the channel have this in their blocks. */
+  long count(String text) {
+    return slack().messages().stream()
+        .filter(message -> Json.write(message.blocks()).contains(text))
+        .count();
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.api.CommandRequest;
 import dev.tasuki.json.Json;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** A sandbox with a Web UI, and runs of the shipped recovery in the states that people meet. */
 final class ShownRuns implements AutoCloseable {
@@ -143,23 +141,7 @@ final class ShownRuns implements AutoCloseable {
     /** Has what it changed taken back. */
     void undo() {
       RunView.Held held = awaitHeld().held().getFirst();
-      StarterApi.Answer answer =
-          sandbox
-              .api()
-              .post(
-                  "/api/v1/runs/" + run + "/commands",
-                  sandbox.person(DemoPerson.HANAKO),
-                  Json.write(
-                      new CommandRequest(
-                          held.path(),
-                          held.revision(),
-                          WayOn.UNDO,
-                          true,
-                          "not tonight",
-                          UUID.randomUUID().toString())));
-      if (answer.status() != 200) {
-        throw new AssertionError(answer.body());
-      }
+      Recovery.done(recovery.order(run, DemoPerson.HANAKO, held, WayOn.UNDO));
     }
   }
 

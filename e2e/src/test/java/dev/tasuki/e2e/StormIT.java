@@ -95,9 +95,7 @@ final class StormIT {
   }
 
   private static JsonNode get(Sandbox sandbox, String path) {
-    StarterApi.Answer answer = sandbox.api().get(path, sandbox.person("hanako"));
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    return Json.read(answer.body(), JsonNode.class);
+    return Recovery.read(sandbox, path, JsonNode.class);
   }
 
   /** Visibility is a moment behind: all that the senders were told of are there first. */
@@ -112,14 +110,8 @@ final class StormIT {
   }
 
   private static long proposals(Sandbox sandbox) {
-    assertThat(Await.until(PATIENCE, () -> counted(sandbox) > 0)).isTrue();
-    return counted(sandbox);
-  }
-
-  private static long counted(Sandbox sandbox) {
-    return sandbox.slack().standIn().messages().stream()
-        .filter(message -> Json.write(message.blocks()).contains("tasuki breakers close"))
-        .count();
+    return UnattendedSandbox.await(
+        () -> new SeenInSlack(sandbox).count("tasuki breakers close"), count -> count > 0);
   }
 
   private static String close(Sandbox sandbox) {

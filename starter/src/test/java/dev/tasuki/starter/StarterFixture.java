@@ -90,10 +90,6 @@ final class StarterFixture implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
   final WorkflowClient client;
 
-  private StarterFixture(int temporalPort, boolean working, Storms storms) {
-    this(temporalPort, working, storms, new NodeReplace());
-  }
-
   private StarterFixture(int temporalPort, boolean working, Storms storms, Runbooks runbooks) {
     temporal = TestServer.createPortBoundServer(temporalPort, true);
     String address = "127.0.0.1:" + temporalPort;
@@ -128,7 +124,7 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static StarterFixture withWorker(Storms storms) {
-    return new StarterFixture(freePort(), true, storms);
+    return new StarterFixture(freePort(), true, storms, new NodeReplace());
   }
 
   static StarterFixture withRunbooks(Runbooks runbooks) {
@@ -136,7 +132,7 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static StarterFixture withoutWorker() {
-    return new StarterFixture(freePort(), false, STORMS);
+    return new StarterFixture(freePort(), false, STORMS, new NodeReplace());
   }
 
   static StarterServer start(TasukiConfiguration configuration) {
@@ -226,14 +222,7 @@ final class StarterFixture implements AutoCloseable {
   }
 
   private HttpResponse<String> exchange(HttpRequest request) {
-    try {
-      return http.send(request, BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + request.uri() + " answered", e);
-    }
+    return http.sendAsync(request, BodyHandlers.ofString()).join();
   }
 
   /** How many workflows Temporal has open, apart from what is remembered of alerts. */

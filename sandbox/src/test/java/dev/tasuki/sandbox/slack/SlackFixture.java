@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
+import com.google.common.collect.Maps;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
@@ -20,14 +20,13 @@ import dev.tasuki.record.Person;
 import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.Mentions;
 import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.sandbox.standin.Content;
+import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.slack.Announcer;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.starter.slack.SlackDoor;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,8 +38,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The stand-in, a worker's announcer and a starter's door, in one process. */
 final class SlackFixture implements AutoCloseable {
@@ -63,8 +60,7 @@ final class SlackFixture implements AutoCloseable {
   final SlackApi api;
   final Announcer announcer;
   private final SlackDoor door;
-  private final HttpServer starter;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final LoopbackHttp starter;
 
   SlackFixture() throws IOException {
     this(Duration.ofSeconds(5));
@@ -104,23 +100,8 @@ final class SlackFixture implements AutoCloseable {
                 (user, _) -> audited.add(user),
                 clock),
             service);
-    starter = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    starter.setExecutor(threads);
-    starter.createContext(
-        "/slack/",
-        exchange -> {
-          try (exchange) {
-            SlackDoor.Answer answer = enter(exchange);
-            byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-            answer
-                .contentType()
-                .ifPresent(t -> exchange.getResponseHeaders().set("Content-Type", t));
-            exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
-            exchange.getResponseBody().write(body);
-          }
-        });
-    starter.start();
-    slack.connect(URI.create("http://127.0.0.1:" + starter.getAddress().getPort()));
+    starter = LoopbackHttp.start(0, request -> Optional.of(enter(request)));
+    slack.connect(URI.create(starter.url()));
   }
 
   private TasukiConfiguration configuration(String keys) throws IOException {
@@ -192,12 +173,16 @@ final class SlackFixture implements AutoCloseable {
         .toList();
   }
 
-  private SlackDoor.Answer enter(com.sun.net.httpserver.HttpExchange exchange) throws IOException {
+  private LoopbackHttp.Response enter(LoopbackHttp.Request request) {
     try {
-      return door.enter(exchange.getRequestBody().readAllBytes(), exchange.getRequestHeaders());
-
+      SlackDoor.Answer answer =
+          door.enter(
+              request.body().bytes(),
+              Maps.transformValues(request.headers(), value -> List.of(value)));
+      return new LoopbackHttp.Response(
+          answer.status(), answer.contentType().orElse("text/plain"), Content.of(answer.body()));
     } catch (RunbookException e) {
-      return new SlackDoor.Answer(401, Optional.empty(), String.valueOf(e.getMessage()));
+      return LoopbackHttp.Response.text(401, String.valueOf(e.getMessage()));
     }
   }
 
@@ -223,8 +208,7 @@ final class SlackFixture implements AutoCloseable {
 
   @Override
   public void close() {
-    starter.stop(0);
-    threads.shutdownNow();
+    starter.close();
     door.close();
     slack.close();
     api.close();
