@@ -7,8 +7,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.journal.chain.JournalSearch;
-import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.json.Json;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.record.Verdict;
@@ -25,14 +23,11 @@ import dev.tasuki.workflow.TasukiData;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.history.v1.HistoryEvent;
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -41,7 +36,6 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +60,7 @@ final class ProvenHistoriesIT {
 
   @AutoClose private Sandbox sandbox;
   @AutoClose private Frontend temporal;
+  private WrittenBySandbox files;
   private Iterator<String> nodes;
   private String configured;
 
@@ -112,6 +107,7 @@ final class ProvenHistoriesIT {
         Sandbox.prepare(
             SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")).withNodes(40));
     temporal = new Frontend(sandbox);
+    files = new WrittenBySandbox(sandbox);
     nodes =
         sandbox.kubernetes().nodes().reversed().stream()
             .map(node -> node.at("/metadata/name").asText())
@@ -237,19 +233,6 @@ final class ProvenHistoriesIT {
         .isTrue();
   }
 
-  /** Waits until a line of the files in this folder of the sandbox has all these texts. */
-  private void awaitLine(String folder, String... texts) {
-    assertThat(
-            Await.until(
-                PATIENCE,
-                () ->
-                    textOf(folder)
-                        .lines()
-                        .anyMatch(line -> Stream.of(texts).allMatch(line::contains))))
-        .as("%s has %s", folder, List.of(texts))
-        .isTrue();
-  }
-
   private void assertDone(String run) {
     assertThat(other.awaitEnd(run).state()).isEqualTo(RunState.DONE);
     other.assertUntouched();
@@ -261,15 +244,16 @@ final class ProvenHistoriesIT {
     assertThat(temporal.history(honest).toString()).contains("history-1/", "history-2/");
 
     temporal.delete(honest);
-    assertThat(journalled(honest)).contains("decision asked hanako", "intent last", "outcome last");
+    assertThat(files.journalled(honest))
+        .contains("decision asked hanako", "intent last", "outcome last");
   }
 
   @Test
   void whoPlaysTheInterpreterCanCallNeitherHandsNorTheEngine() {
     awaitEvents(interpreted, 4, "type: \"TSK339\"");
     awaitEvents(interpreted, 5, "EVENT_TYPE_ACTIVITY_TASK_FAILED");
-    assertThat(journalled(interpreted)).containsOnlyOnce("intent first");
-    awaitLine("journal", "TSK339", interpreted, "call tasuki.announce");
+    assertThat(files.journalled(interpreted)).containsOnlyOnce("intent first");
+    files.awaitLine("journal", "TSK339", interpreted, "call tasuki.announce");
     other.assertUntouched();
   }
 
@@ -282,15 +266,15 @@ final class ProvenHistoriesIT {
 
   @Test
   void aDenialThatIsEditedInTheDatabaseApprovesNothing() {
-    awaitLine("logs", "TSK339", editedDecision);
-    awaitLine("journal", editedDecision, "deny", "hanako");
+    files.awaitLine("logs", "TSK339", editedDecision);
+    files.awaitLine("journal", editedDecision, "deny", "hanako");
     assertThat(other.awaitQuestion(editedDecision).questions().getFirst().approved()).isEmpty();
   }
 
   @Test
   void aValueThatIsEditedInThePayloadStoreStopsItsRunUntilItIsPutBack() throws IOException {
     temporal.client().newUntypedWorkflowStub(editedStore).signal("wake");
-    awaitLine("logs", "TSK506", "is not what was stored");
+    files.awaitLine("logs", "TSK506", "is not what was stored");
 
     Files.writeString(stored, storedText);
     other.approve(editedStore);
@@ -320,7 +304,7 @@ final class ProvenHistoriesIT {
 
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
     Stream.of("value String", "signal lockNews", "signal leave")
-        .forEach(what -> awaitLine("logs", "TSK339", run, what));
+        .forEach(what -> files.awaitLine("logs", "TSK339", run, what));
     assertThat(temporal.history(run).toString()).doesNotContain(recovery.instance(), "hanako");
     SecretSearch.assertNowhere(SecretSearch.configured(sandbox), SecretSearch.places(sandbox));
   }
@@ -331,12 +315,12 @@ final class ProvenHistoriesIT {
     Payload input = temporal.startInput(run);
     Payload foreign = TasukiData.converter().toPayload("not ours").orElseThrow();
 
-    assertThat(textOf("evidence")).doesNotContain(run);
+    assertThat(files.textOf("evidence")).doesNotContain(run);
     assertThat(decode(DemoPerson.TARO, input)).containsExactly(input);
     List<Payload> opened = decode(DemoPerson.HANAKO, input, foreign);
     assertThat(opened.getFirst().getData().toStringUtf8()).contains(REASON);
     assertThat(opened.getLast()).isEqualTo(foreign);
-    assertThat(journalled(run)).contains("codec hanako").doesNotContain("codec taro");
+    assertThat(files.journalled(run)).contains("codec hanako").doesNotContain("codec taro");
     assertThat(sandbox.api().post(DECODE, sandbox.person(DemoPerson.HANAKO), "[1").status())
         .isEqualTo(400);
     ProgramOutput shown =
@@ -392,39 +376,6 @@ final class ProvenHistoriesIT {
                   "authorization,authorization-extras,content-type,x-namespace")
               .build(),
           HttpResponse.BodyHandlers.discarding());
-    }
-  }
-
-  private String textOf(String folder) {
-    return textOf(sandbox.folder().resolve(folder).toFile());
-  }
-
-  /** Files that are still being written are renamed at any moment. */
-  private static String textOf(File file) {
-    File[] inside = file.listFiles((_, name) -> !name.endsWith(".part"));
-    try {
-      return inside == null
-          ? Files.readString(file.toPath(), StandardCharsets.ISO_8859_1)
-          : Stream.of(inside).map(one -> textOf(one)).collect(Collectors.joining());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Kind, step and person of each entry. */
-  private List<String> journalled(String run) {
-    try {
-      return JournalSearch.ofRun(run)
-          .in(new JournalFolder(sandbox.folder().resolve("journal")))
-          .map(
-              row ->
-                  ((row.kind() + " " + row.step()).strip()
-                          + " "
-                          + (row.kind().matches("intent|outcome") ? "" : row.person()))
-                      .strip())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -96,7 +96,7 @@ final class ShownRuns implements AutoCloseable {
     sandbox.allowEvictions();
   }
 
-  final class Shown {
+  static final class Shown {
     private final Recovery recovery;
     private final String run;
 

@@ -132,7 +132,7 @@ public final class FilesChecker {
           && !unsound.contains(linked.asUse())) {
         sound.put(
             linked.asUse().id(),
-            new CheckedRunbook(file.source(), linked, file.problems(), translations, catalogue));
+            new CheckedRunbook(file.source(), linked, translations, catalogue));
       }
     }
     SourceTexts sources = new SourceTexts(read.stream().map(Read::source).toList());

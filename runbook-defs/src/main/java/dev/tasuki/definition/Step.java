@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One step of a body; the wire name of each kind is the key that makes it one. */
@@ -79,24 +78,6 @@ public sealed interface Step {
 
   /** A copy with this head, and with this cover if its kind takes one. */
   Step copy(Head head, Cover cover);
-
-  /** The same step with each list of children replaced. */
-  default Step withChildren(UnaryOperator<List<Step>> replace) {
-    return switch (this) {
-      case Leaf leaf -> leaf;
-      case Block b ->
-          new Block(
-              b.head, b.block, b.with, b.parameters, replace.apply(b.steps), b.outputs, b.cover);
-      case Group g -> new Group(g.head, replace.apply(g.steps), g.cover, g.timeout, g.onTimeout);
-      case Loop loop -> loop.copy(loop.head, loop.cover, replace.apply(loop.steps));
-      case Parallel p ->
-          new Parallel(p.head, replace.apply(p.branches), p.cover, p.timeout, p.onTimeout);
-      case Choose c ->
-          c.withCases(
-              c.cases.stream().map(o -> new Case(o.when, o.title, replace.apply(o.steps))).toList(),
-              replace.apply(c.otherwise));
-    };
-  }
 
   /**
    * What all steps have.
@@ -272,7 +253,7 @@ public sealed interface Step {
       return copy(head, cover, steps);
     }
 
-    private Loop copy(Head head, Cover cover, List<Step> steps) {
+    public Loop copy(Head head, Cover cover, List<Step> steps) {
       return new Loop(head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout);
     }
   }

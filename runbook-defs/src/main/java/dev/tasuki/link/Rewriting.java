@@ -10,6 +10,7 @@ import dev.tasuki.definition.Undo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Makes other steps of steps, innermost first. */
 abstract class Rewriting {
@@ -52,7 +53,7 @@ abstract class Rewriting {
 
   private Step inside(Step step) {
     Step now =
-        step.withChildren(step instanceof Step.Block block ? _ -> inBlock(block) : this::list)
+        withChildren(step, step instanceof Step.Block block ? _ -> inBlock(block) : this::list)
             .copy(step.head(), cover(step.cover()));
     if (step instanceof Step.Choose before && now instanceof Step.Choose after) {
       for (int i = 0; i < before.cases().size(); i++) {
@@ -79,5 +80,33 @@ abstract class Rewriting {
         cover.target(),
         list(cover.lastly()),
         cover.everywhere());
+  }
+
+  /** The same step with each list of children replaced. */
+  private static Step withChildren(Step step, UnaryOperator<List<Step>> replace) {
+    return switch (step) {
+      case Step.Leaf leaf -> leaf;
+      case Step.Block b ->
+          new Step.Block(
+              b.head(),
+              b.block(),
+              b.with(),
+              b.parameters(),
+              replace.apply(b.steps()),
+              b.outputs(),
+              b.cover());
+      case Step.Group g ->
+          new Step.Group(g.head(), replace.apply(g.steps()), g.cover(), g.timeout(), g.onTimeout());
+      case Step.Loop loop -> loop.copy(loop.head(), loop.cover(), replace.apply(loop.steps()));
+      case Step.Parallel p ->
+          new Step.Parallel(
+              p.head(), replace.apply(p.branches()), p.cover(), p.timeout(), p.onTimeout());
+      case Step.Choose c ->
+          c.withCases(
+              c.cases().stream()
+                  .map(o -> new Step.Case(o.when(), o.title(), replace.apply(o.steps())))
+                  .toList(),
+              replace.apply(c.otherwise()));
+    };
   }
 }

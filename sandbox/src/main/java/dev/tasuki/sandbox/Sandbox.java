@@ -9,6 +9,7 @@ import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
 import dev.tasuki.sandbox.process.Application;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MotoServer;
 import dev.tasuki.sandbox.process.TemporalServer;
@@ -24,16 +25,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * The whole system on this machine: Temporal, worker and starter as processes, stand-ins for AWS,
@@ -58,8 +59,7 @@ public final class Sandbox implements AutoCloseable {
   private final SandboxCluster cluster;
   private ChildProcess temporal;
   private final ChildProcess moto;
-  private @Nullable ChildProcess worker;
-  private @Nullable ChildProcess starter;
+  private final Map<Application, ChildProcess> applications = new EnumMap<>(Application.class);
 
   private Sandbox(SandboxOptions options) {
     this.options = options;
@@ -68,9 +68,9 @@ public final class Sandbox implements AutoCloseable {
     this.api = new StarterApi(starterUrl());
     try {
       tell("progress.servers");
-      CompletableFuture<ChildProcess> server = async(this::launchTemporal);
+      CompletableFuture<ChildProcess> server = Await.beside(this::launchTemporal);
       CompletableFuture<ChildProcess> amazon =
-          async(
+          Await.beside(
               () ->
                   part(
                       MotoServer.start(
@@ -78,8 +78,8 @@ public final class Sandbox implements AutoCloseable {
       this.kubernetes = part(startCluster());
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
       this.systems = part(new SystemsStandIn());
-      this.temporal = done(server);
-      this.moto = done(amazon);
+      this.temporal = Await.result(server);
+      this.moto = Await.result(amazon);
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
       WireModels models = WireModels.of(tools);
       this.aws = part(AwsStandIn.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
@@ -127,22 +127,17 @@ public final class Sandbox implements AutoCloseable {
 
   /** Starts worker and starter at once and waits for both. */
   public void startApplications() {
-    worker = Application.WORKER.launch(place(Application.WORKER));
-    starter = Application.STARTER.launch(place(Application.STARTER));
-    awaitWorker();
-    awaitStarter();
+    launch(Application.WORKER, Application.STARTER);
   }
 
   /** Starts the worker and waits until it is ready. */
   public void startWorker() {
-    worker = Application.WORKER.launch(place(Application.WORKER));
-    awaitWorker();
+    launch(Application.WORKER);
   }
 
   /** Starts the starter, on its old port, and waits until it is ready. */
   public void startStarter() {
-    starter = Application.STARTER.launch(place(Application.STARTER));
-    awaitStarter();
+    launch(Application.STARTER);
   }
 
   /** Starts Temporal again on its database file and its old ports, and waits until it serves. */
@@ -152,12 +147,12 @@ public final class Sandbox implements AutoCloseable {
 
   /** Ends the worker as a crash would. */
   public void killWorker() {
-    running(worker, "worker").kill();
+    running(Application.WORKER).kill();
   }
 
   /** Ends the starter as a crash would. */
   public void killStarter() {
-    running(starter, "starter").kill();
+    running(Application.STARTER).kill();
   }
 
   /** Ends Temporal as a crash would. */
@@ -303,28 +298,24 @@ public final class Sandbox implements AutoCloseable {
 
   /** The running child processes, for measuring. */
   public List<ChildProcess> processes() {
-    List<ChildProcess> all = new ArrayList<>(List.of(temporal, moto));
-    if (worker != null) {
-      all.add(worker);
-    }
-    if (starter != null) {
-      all.add(starter);
-    }
-    return all.stream().filter(ChildProcess::alive).toList();
+    return Stream.concat(Stream.of(temporal, moto), applications.values().stream())
+        .filter(ChildProcess::alive)
+        .toList();
   }
 
   @Override
   public void close() {
-    CompletableFuture<Boolean> workerEnd = async(() -> end(Application.WORKER, worker));
-    CompletableFuture<Boolean> starterEnd = async(() -> end(Application.STARTER, starter));
-    done(workerEnd);
-    done(starterEnd);
+    applications.keySet().stream()
+        .map(one -> Await.beside(() -> end(one)))
+        .toList()
+        .forEach(Await::result);
     closeParts();
   }
 
   /** The first one after a build may write its archive of classes; later ones are killed. */
-  private boolean end(Application application, @Nullable ChildProcess running) {
-    if (running == null || !running.alive()) {
+  private boolean end(Application application) {
+    ChildProcess running = running(application);
+    if (!running.alive()) {
       return false;
     }
     if (application.archived(place(application))) {
@@ -384,12 +375,9 @@ public final class Sandbox implements AutoCloseable {
     options.progress().accept(Messages.of(Sandbox.class, options.language()).text(key, arguments));
   }
 
-  private void awaitWorker() {
-    Application.WORKER.awaitReady(running(worker, "worker"), place(Application.WORKER));
-  }
-
-  private void awaitStarter() {
-    Application.STARTER.awaitReady(running(starter, "starter"), place(Application.STARTER));
+  private void launch(Application... these) {
+    List.of(these).forEach(one -> applications.put(one, one.launch(place(one))));
+    List.of(these).forEach(one -> one.awaitReady(running(one), place(one)));
   }
 
   private Application.Place place(Application application) {
@@ -406,22 +394,8 @@ public final class Sandbox implements AutoCloseable {
         folder.log(application.module()));
   }
 
-  private static ChildProcess running(@Nullable ChildProcess application, String name) {
-    if (application == null) {
-      throw new IllegalStateException("the " + name + " has not been started");
-    }
-    return application;
-  }
-
-  private static <T> CompletableFuture<T> async(Supplier<T> work) {
-    return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
-  }
-
-  private static <T> T done(CompletableFuture<T> future) {
-    try {
-      return future.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+  private ChildProcess running(Application application) {
+    return Objects.requireNonNull(
+        applications.get(application), "the " + application.module() + " has not been started");
   }
 }

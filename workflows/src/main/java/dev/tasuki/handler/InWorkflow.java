@@ -3,10 +3,11 @@ package dev.tasuki.handler;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 
-/** The time and the refusals of workflow code. */
+/** The time, the refusals and the signals of workflow code. */
 public final class InWorkflow {
   private InWorkflow() {}
 
@@ -26,6 +27,16 @@ public final class InWorkflow {
       check.run();
     } catch (RunbookException e) {
       throw refusal(e.error(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Signals a run; one that is over has nothing to hear. */
+  public static void tell(String run, String signal, Object... arguments) {
+    try {
+      Workflow.newUntypedExternalWorkflowStub(run).signal(signal, arguments);
+    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+      Workflow.getLogger(InWorkflow.class)
+          .info("{} is over and was not told: {}", run, e.getMessage());
     }
   }
 }

@@ -5,6 +5,7 @@ import static dev.tasuki.handler.InWorkflow.now;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.attempt.SwitchWait;
+import dev.tasuki.handler.InWorkflow;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Answer;
@@ -17,13 +18,11 @@ import dev.tasuki.signature.Verifier;
 import dev.tasuki.switchboard.Pause;
 import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.switches.SwitchesState.Told;
-import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Promise;
-import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
       Workflow.await(() -> !forRuns.isEmpty() || tell || full());
       while (!forRuns.isEmpty()) {
         Signed<SwitchRecord> order = forRuns.removeFirst();
-        signal(order.body().name(), SWITCHED, order);
+        InWorkflow.tell(order.body().name(), SWITCHED, order);
       }
       if (tell) {
         tell = false;
@@ -105,18 +104,9 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     for (int i = 0; i < all.size(); i += AT_ONCE) {
       List<Promise<Void>> some =
           all.subList(i, Math.min(all.size(), i + AT_ONCE)).stream()
-              .map(run -> Async.procedure(() -> signal(run.workflowId(), LIFTED)))
+              .map(run -> Async.procedure(() -> InWorkflow.tell(run.workflowId(), LIFTED)))
               .toList();
       Promise.allOf(some).get();
-    }
-  }
-
-  private static void signal(String run, String name, Object... arguments) {
-    try {
-      Workflow.newUntypedExternalWorkflowStub(run).signal(name, arguments);
-    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-      Workflow.getLogger(SwitchesOfNamespace.class)
-          .info("{} is over and was not told: {}", run, e.getMessage());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import static dev.tasuki.handler.InWorkflow.now;
 import static dev.tasuki.handler.InWorkflow.refusal;
+import static dev.tasuki.handler.InWorkflow.tell;
 
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.LockRequest;
@@ -315,15 +316,6 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         }
       }
       case Started.Refused _ -> {}
-    }
-  }
-
-  /** One that is over has nothing to hear. */
-  private static void tell(String run, String signal, Object argument) {
-    try {
-      Workflow.newUntypedExternalWorkflowStub(run).signal(signal, argument);
-    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-      Workflow.getLogger(RunbookWorkflow.class).info("{} was not told: {}", run, e.getMessage());
     }
   }
 

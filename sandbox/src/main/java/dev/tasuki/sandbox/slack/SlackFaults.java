@@ -48,11 +48,6 @@ public final class SlackFaults {
     this.clock = clock;
   }
 
-  /** Answers every call with 503 until {@link #mend}. */
-  public synchronized void goAway() {
-    always = Optional.of(new Fault(503, "service_unavailable", 0));
-  }
-
   public synchronized void revokeToken() {
     always = Optional.of(new Fault(200, "token_revoked", 0));
   }
