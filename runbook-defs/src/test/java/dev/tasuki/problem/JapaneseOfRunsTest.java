@@ -57,7 +57,7 @@ class JapaneseOfRunsTest {
   private static final Pattern FOR_PROGRAMS =
       Pattern.compile(
           "(?s)(\\./)?(tasuki|/runbook|temporal operator) .*|(77)* \\[?--[a-z].*|(?i:bearer|basic) (77)?"
-              + "|.*(application/json|charset=|yyyy-MM|ExecutionStatus|[A-Za-z] [<>]?= '|\\(\\?[a-z]\\)).*"
+              + "|.*(application/json|text/plain|charset=|yyyy-MM|ExecutionStatus|[A-Za-z] [<>]?= '|\\(\\?[a-z]\\)).*"
               + "|\\s*(select |insert into |set |[<^]|# ).*|.*(: \\{|:\n ).*[^7]");
 
   /** What Japanese sentences quote, and commands at their end. */

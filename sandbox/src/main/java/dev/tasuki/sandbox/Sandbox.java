@@ -29,7 +29,6 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -395,7 +394,10 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private ChildProcess running(Application application) {
-    return Objects.requireNonNull(
-        applications.get(application), "the " + application.module() + " has not been started");
+    ChildProcess process = applications.get(application);
+    if (process == null) {
+      throw new IllegalStateException("the " + application.module() + " has not been started");
+    }
+    return process;
   }
 }
