@@ -46,6 +46,7 @@ public final class Sandbox implements AutoCloseable {
 
   private final SandboxOptions options;
   private final StateFolder folder;
+  private final ToolsCache cache;
   private final Tools tools;
   private final List<DemoPerson> people = DemoPerson.all();
   private final String alertToken = DemoPerson.secret();
@@ -62,7 +63,10 @@ public final class Sandbox implements AutoCloseable {
 
   private Sandbox(SandboxOptions options) {
     this.options = options;
-    this.tools = cache(options).fetch();
+    this.cache =
+        new ToolsCache(
+            options.home(), options.environment(), options.progress(), options.language());
+    this.tools = cache.fetch();
     this.folder = part(StateFolder.make(options.folder()));
     this.api = new StarterApi(starterUrl());
     try {
@@ -189,7 +193,6 @@ public final class Sandbox implements AutoCloseable {
     return folder.secretFile(person(name).name() + "-token");
   }
 
-  /** The token that the alert integration wants. */
   public String alertToken() {
     return alertToken;
   }
@@ -230,7 +233,6 @@ public final class Sandbox implements AutoCloseable {
     cluster.blockEvictions();
   }
 
-  /** The budget allows evictions again. */
   public void allowEvictions() {
     cluster.allowEvictions();
   }
@@ -345,14 +347,8 @@ public final class Sandbox implements AutoCloseable {
     int port = options.ports().kubernetes();
     return switch (options.cluster()) {
       case STAND_IN -> KubernetesStandIn.start(port);
-      case REAL ->
-          RealCluster.start(cache(options).fetchKubernetes(), folder.file("kubernetes"), port);
+      case REAL -> RealCluster.start(cache.fetchKubernetes(), folder.file("kubernetes"), port);
     };
-  }
-
-  private static ToolsCache cache(SandboxOptions options) {
-    return new ToolsCache(
-        options.home(), options.environment(), options.progress(), options.language());
   }
 
   private ChildProcess launchTemporal() {
