@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.library.Library;
 import dev.tasuki.run.RunView;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.trouble.PlayedTrouble;
 import dev.tasuki.sandbox.trouble.Trouble;
+import dev.tasuki.sandbox.trouble.TroubleAudience;
 import dev.tasuki.sandbox.trouble.TroubleFiles;
 import dev.tasuki.sandbox.trouble.TroubleSandbox;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,18 +60,42 @@ final class TroublesIT {
     assertMended(troubles, name);
   }
 
+  static List<String> undoable() {
+    return chosen().stream().filter(name -> TroubleFiles.read(name).undo().isPresent()).toList();
+  }
+
+  @OnlyInKillMatrix
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("undoable")
+  void anUndoFromTheMiddleLeavesThingsAsTheyWere(String name) throws IOException {
+    Trouble trouble = troubles.prepare(name);
+    RequestedRights rights = allowOnly(troubles, trouble);
+
+    assertHeld(troubles.playAndUndo(trouble, printing(name)), rights);
+  }
+
   static void assertMended(TroubleSandbox troubles, String name) throws IOException {
     Trouble trouble = troubles.prepare(name);
+    RequestedRights rights = allowOnly(troubles, trouble);
+
+    PlayedTrouble played = troubles.play(trouble, printing(name));
+
+    assertHeld(played, rights);
+    assertThat(rights.superfluous(played.end())).as("not needed").isEmpty();
+  }
+
+  private static RequestedRights allowOnly(TroubleSandbox troubles, Trouble trouble) {
     CheckedRunbook runbook =
         Library.load(List.of(), StandardCatalogue.get()).find(trouble.runbook()).orElseThrow();
     troubles.allow(List.of(runbook));
-    RequestedRights rights = new RequestedRights(troubles.sandbox(), runbook);
+    return new RequestedRights(troubles.sandbox(), runbook);
+  }
 
-    PlayedTrouble played =
-        troubles.play(
-            trouble,
-            (key, arguments) -> System.out.println(name + ": " + key + " " + List.of(arguments)));
+  private static TroubleAudience printing(String name) {
+    return (key, arguments) -> System.out.println(name + ": " + key + " " + List.of(arguments));
+  }
 
+  private static void assertHeld(PlayedTrouble played, RequestedRights rights) {
     RunView end = played.end();
     String steps =
         end.steps().stream()
@@ -80,7 +105,6 @@ final class TroublesIT {
     assertThat(played.broken())
         .as("%s %s %s; denied: %s", end.now(), end.wrong(), played.changes(), rights.denied())
         .isEmpty();
-    assertThat(Map.of("not in the roles", rights.denied(), "not needed", rights.superfluous(end)))
-        .allSatisfy((what, found) -> assertThat(found).as(what).isEmpty());
+    assertThat(rights.denied()).as("not in the roles").isEmpty();
   }
 }

@@ -88,27 +88,26 @@ final class OnCallPeople {
         click -> new AnswerRequest(form.path(), form.revision(), fields, ticked, click));
   }
 
-  void sayThatItHappened(String run, RunView.Held step) {
+  void order(String run, RunView.Held step, WayOn way) {
     send(
         run,
         "commands",
         DemoPerson.HANAKO,
         click ->
-            new CommandRequest(
-                step.path(), step.revision(), WayOn.DONE, false, "tasuki demo", click));
+            new CommandRequest(step.path(), step.revision(), way, false, "tasuki demo", click));
   }
 
-  /** Frees the run's locks, and undoes nothing. */
-  void abort(String run) {
-    send(
+  /** Whether the starter has taken the order. */
+  boolean abort(String run, boolean undo) {
+    return send(
         run,
         "commands",
         DemoPerson.HANAKO,
-        click -> new CommandRequest("", 0, WayOn.ABORT, false, "tasuki demo", click));
+        click -> new CommandRequest("", 0, WayOn.ABORT, undo, "tasuki demo", click));
   }
 
   /** Sends it unless the starter has taken it before. The same request is the same click. */
-  private void send(String run, String route, String person, Function<String, Object> request) {
+  private boolean send(String run, String route, String person, Function<String, Object> request) {
     String click =
         UUID.nameUUIDFromBytes((run + person + request.apply("")).getBytes(StandardCharsets.UTF_8))
             .toString();
@@ -122,6 +121,7 @@ final class OnCallPeople {
                     Json.write(request.apply(click))))) {
       taken.add(click);
     }
+    return taken.contains(click);
   }
 
   /** False for an answer after which one looks at the run again. */

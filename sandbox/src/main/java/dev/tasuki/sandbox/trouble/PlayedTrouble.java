@@ -11,7 +11,9 @@ import java.util.List;
  * @param changes counted at the cluster and at AWS
  */
 public record PlayedTrouble(RunView end, List<Effect> changes, List<PlayCheck> checks) {
-  /** One thing that has to hold; the key is one of the demo's messages. */
+  /**
+   * One thing that has to hold; unless it is about an undo, the key is one of the demo's messages.
+   */
   public record PlayCheck(String key, boolean holds, String found) {}
 
   public List<PlayCheck> broken() {

@@ -29,6 +29,7 @@ public record Trouble(
     Optional<String> outcome,
     List<String> repeats,
     List<String> mended,
+    Optional<Undoing> undo,
     List<Arrangement> afterwards) {
 
   public record CustomKind(
@@ -51,6 +52,9 @@ public record Trouble(
       Optional<ObjectNode> status,
       Optional<ObjectNode> patch,
       List<Arrangement> then) {}
+
+  /** The change during which people order an undo, and the values that it has to bring back. */
+  public record Undoing(String at, List<String> restores) {}
 
   /** A gauge with {@code value}, or a counter. */
   public record Series(

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
@@ -29,7 +32,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One trouble from its alert to its end, with the worker killed in the middle of a change. */
+/**
+ * One trouble from its alert to its end. In the middle of a change the worker is killed, or people
+ * order an undo.
+ */
 final class TroublePlay {
   private static final Duration GLANCE = Duration.ofMillis(700);
 
@@ -45,6 +51,7 @@ final class TroublePlay {
   private final TroubleServers servers;
   private final Trouble trouble;
   private final TroubleAudience audience;
+  private final Optional<Trouble.Undoing> undoing;
   private final ArrangedTrouble arranged;
   private final OnCallPeople people;
   private final Instant began = Instant.now();
@@ -53,8 +60,15 @@ final class TroublePlay {
   private Optional<TrialAlert> firing = Optional.empty();
   private String killedAt = "";
   private String inDoubt = "";
+  private List<Object> whenUndone = List.of();
 
-  TroublePlay(Sandbox sandbox, TroubleServers servers, Trouble trouble, TroubleAudience audience) {
+  TroublePlay(
+      Sandbox sandbox,
+      TroubleServers servers,
+      Trouble trouble,
+      TroubleAudience audience,
+      Optional<Trouble.Undoing> undoing) {
+    this.undoing = undoing;
     this.sandbox = sandbox;
     this.servers = servers;
     this.trouble = trouble;
@@ -67,17 +81,18 @@ final class TroublePlay {
     arranged.bringAbout();
     servers.serve(arranged);
     check("trouble", !arranged.unmended().isEmpty(), "");
+    List<Object> before = restorable();
     barriers.add(
         sandbox
             .kubernetes()
             .hold(
-                request -> request.changing() && killsAt(request.verb() + " " + request.resource()),
+                request -> request.changing() && stopsAt(request.verb() + " " + request.resource()),
                 Moment.AFTER_EFFECT));
     barriers.add(
         sandbox
             .aws()
             .hold(
-                request -> request.changing() && killsAt(request.operation()),
+                request -> request.changing() && stopsAt(request.operation()),
                 Moment.AFTER_EFFECT));
     try {
       RunView run = follow(firstRun());
@@ -91,7 +106,11 @@ final class TroublePlay {
           run = execute(run);
         }
       }
-      checkEnd(run);
+      if (undoing.isPresent()) {
+        checkUndone(run, before);
+      } else {
+        checkEnd(run);
+      }
       arranged.tidyUp();
       return new PlayedTrouble(run, changes(), List.copyOf(checks));
     } finally {
@@ -142,7 +161,7 @@ final class TroublePlay {
     Instant moved = Instant.now();
     while (audience.attends() || moved.plus(STANDSTILL).isAfter(Instant.now())) {
       Await.pause(GLANCE);
-      keepTheWorldGoing();
+      keepTheWorldGoing(id);
       Optional<RunPage> page = people.look(id);
       if (page.isEmpty()) {
         continue;
@@ -160,18 +179,26 @@ final class TroublePlay {
         break;
       }
     }
-    people.abort(id);
+    people.abort(id, false);
     return last.orElseThrow(() -> new IllegalStateException("no worker shows " + id));
   }
 
-  private void keepTheWorldGoing() {
-    if (killedAt.isEmpty() && barriers.stream().anyMatch(Barrier::reached)) {
+  private void keepTheWorldGoing(String run) {
+    boolean inTheMiddle = barriers.stream().anyMatch(Barrier::reached);
+    if (inTheMiddle && undoing.isPresent()) {
+      if (whenUndone.isEmpty()) {
+        whenUndone = restorable();
+      }
+      if (people.abort(run, true)) {
+        barriers.forEach(Barrier::release);
+      }
+    } else if (inTheMiddle && killedAt.isEmpty()) {
       sandbox.killWorker();
       barriers.forEach(Barrier::drop);
       killedAt =
           changes().stream()
               .map(TroublePlay::operation)
-              .filter(this::killsAt)
+              .filter(this::stopsAt)
               .findFirst()
               .orElse("-");
       audience.tell("killed.at", killedAt);
@@ -186,7 +213,7 @@ final class TroublePlay {
     }
   }
 
-  /** False if the run is held for something else than the answer that the kill lost. */
+  /** False if the run is held for something else than a lost answer, or an undo to be ordered. */
   private boolean answer(RunView run) {
     if (!run.questions().isEmpty() && audience.approves()) {
       people.approve(run.id(), run.questions().getFirst());
@@ -195,14 +222,18 @@ final class TroublePlay {
       people.fillIn(run.id(), form, filled(Optional.ofNullable(trouble.forms().get(form.path()))));
     }
     for (RunView.Held held : run.held()) {
-      if (held.unknown() && !killedAt.isEmpty() && inDoubt.isEmpty()) {
+      if (undoing.isPresent() && held.code().equals(RunbookError.UNDO_ASKED.id())) {
+        people.order(run.id(), held, WayOn.RETRY);
+        continue;
+      }
+      if (held.unknown() && barriers.stream().anyMatch(Barrier::reached) && inDoubt.isEmpty()) {
         inDoubt = held.path();
         audience.tell("happened", DemoPerson.HANAKO, inDoubt);
       }
       if (!held.unknown() || !held.path().equals(inDoubt)) {
         return false;
       }
-      people.sayThatItHappened(run.id(), held);
+      people.order(run.id(), held, WayOn.DONE);
     }
     return true;
   }
@@ -227,6 +258,21 @@ final class TroublePlay {
     check("once", repeated == 0, Integer.toString(repeated));
   }
 
+  private void checkUndone(RunView run, List<Object> before) {
+    check("aborted", run.state() == RunState.ABORTED, run.state().word());
+    check("changed", !whenUndone.isEmpty() && !whenUndone.equals(before), whenUndone.toString());
+    var _ = Await.until(Duration.ofMinutes(1), () -> restorable().equals(before));
+    List<Object> after = restorable();
+    check("restored", after.equals(before), before + " → " + after);
+  }
+
+  private List<Object> restorable() {
+    return undoing.stream()
+        .flatMap(undo -> undo.restores().stream())
+        .map(arranged.values()::evaluate)
+        .toList();
+  }
+
   private List<Effect> changes() {
     return Stream.of(sandbox.kubernetes().effects(), sandbox.aws().effects())
         .flatMap(log -> log.requests().stream())
@@ -237,8 +283,12 @@ final class TroublePlay {
         .toList();
   }
 
-  private boolean killsAt(String operation) {
-    return trouble.killAt().map(operation::equals).orElse(!ONLY_LOOKS.matcher(operation).matches());
+  private boolean stopsAt(String operation) {
+    return undoing
+        .map(Trouble.Undoing::at)
+        .or(trouble::killAt)
+        .map(operation::equals)
+        .orElse(!ONLY_LOOKS.matcher(operation).matches());
   }
 
   /** {@code rds:FailoverDBCluster} or {@code patch nodes}. */

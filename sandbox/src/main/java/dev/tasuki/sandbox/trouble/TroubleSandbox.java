@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -93,7 +94,14 @@ public final class TroubleSandbox implements AutoCloseable {
 
   /** Plays what {@link #prepare} gave. */
   public PlayedTrouble play(Trouble trouble, TroubleAudience audience) {
-    return new TroublePlay(sandbox, servers, trouble, audience).play();
+    return new TroublePlay(sandbox, servers, trouble, audience, Optional.empty()).play();
+  }
+
+  /** Plays it up to the change that its {@code undo} names, and has people take the run back. */
+  public PlayedTrouble playAndUndo(Trouble trouble, TroubleAudience audience) {
+    return new TroublePlay(
+            sandbox, servers, trouble, audience, Optional.of(trouble.undo().orElseThrow()))
+        .play();
   }
 
   /** The next trouble starts worker and starter anew. */

@@ -69,3 +69,8 @@ mended:
   - vars.application.spec.syncPolicy.automated.enabled == false
   - vars.api.spec.template.spec.containers[0].image.endsWith(":1.7")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
+undo:
+  at: patch applications
+  restores:
+    - vars.application.spec
+    - vars.api.spec

@@ -33,5 +33,11 @@ mended:
   - vars.pods.items.exists(p, p.metadata.name == vars.pod && p.metadata.labels == vars.policies.items[0].spec.podSelector.matchLabels)
   - vars.nodes.items.exists(n, n.metadata.name == vars.node && n.spec.unschedulable)
   - size(vars.pods.items) == 3 && vars.api.status.readyReplicas == 2
+undo:
+  at: patch pods
+  restores:
+    - distinct(vars.pods.items.map(p, p.metadata.labels))
+    - size(vars.policies.items)
+    - vars.nodes.items.filter(n, n.metadata.name == vars.node).map(n, n.spec)
 afterwards:
   - { patch: "/api/v1/nodes/${vars.node}", with: { spec: { unschedulable: false } } }

@@ -38,3 +38,8 @@ repeats: ["ec2:StopInstances"]
 mended:
   - vars.forgotten.Reservations[0].Instances[0].State.Name == "stopped"
   - vars.serving.Reservations.all(r, r.Instances[0].State.Name == "running")
+undo:
+  at: ec2:StopInstances
+  restores:
+    - vars.forgotten.Reservations[0].Instances[0].State.Name
+    - vars.forgotten.Reservations[0].Instances[0].Tags

@@ -35,3 +35,7 @@ kill-at: patch deployments
 mended:
   - vars.api.spec.template.spec.containers[0].image.endsWith(":1.7")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
+undo:
+  at: patch deployments
+  restores:
+    - vars.api.spec

@@ -18,7 +18,12 @@ aws:
       resource: aliases/${request.FunctionName}
       while: { RevisionId: first }
       set: { FunctionVersion: "${request.FunctionVersion}", RevisionId: second }
-      answer: {}
+      answer: { RevisionId: second }
+    - operation: lambda:UpdateAlias        # an undo
+      when: { FunctionVersion: "8" }
+      resource: aliases/${request.FunctionName}
+      set: { FunctionVersion: "8", RevisionId: third }
+      answer: { RevisionId: third }
     - { operation: "lambda:UpdateAlias", error: PreconditionFailedException }
     - operation: cloudwatch:GetMetricData
       when: { MetricDataQueries: [{ MetricStat: { Metric: { MetricName: Errors } } }] }
@@ -39,3 +44,7 @@ finding: [50 %]
 params: { steady: 5s }
 kill-at: lambda:UpdateAlias
 mended: ['vars.alias.FunctionVersion == "7"']
+undo:
+  at: lambda:UpdateAlias
+  restores:
+    - vars.alias.FunctionVersion

@@ -33,3 +33,8 @@ kill-at: iam:UpdateAccessKey
 mended:
   - vars.keys.AccessKeyMetadata[0].Status == "Inactive"
   - vars.policies.PolicyNames.exists(name, name.startsWith("tasuki-contain-"))
+undo:
+  at: iam:PutUserPolicy
+  restores:
+    - vars.keys.AccessKeyMetadata[0].Status
+    - vars.policies.?PolicyNames.orValue([])

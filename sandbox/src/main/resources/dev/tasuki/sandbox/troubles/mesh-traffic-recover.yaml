@@ -54,3 +54,7 @@ params: { hold: 5s, steady: 5s }
 kill-at: patch virtualservices
 mended:
   - vars.route.spec.http[0].route.map(r, r.weight) == [100, 0] && vars.route.spec.http[0].timeout == "3s"
+undo:
+  at: patch virtualservices
+  restores:
+    - vars.route.spec

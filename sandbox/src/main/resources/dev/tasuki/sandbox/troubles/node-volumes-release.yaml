@@ -7,6 +7,7 @@ aws:
     - { operation: "ec2:RunInstances", with: { ImageId: ami-12c6146b, MinCount: 1, MaxCount: 1 }, as: started/dead }
     - { operation: "ec2:StopInstances", with: { InstanceIds: ["${resources.started.dead.Instances.0.InstanceId}"] } }
 watch:
+  node: /api/v1/nodes/dead-$ROUND
   started: { resource: started/dead }
   attachment: /apis/storage.k8s.io/v1/volumeattachments/dead-$ROUND
 arrange:
@@ -28,4 +29,8 @@ controllers:                              # the CSI driver
 params: { node: dead-$ROUND }
 finding: [is stopped]
 mended: [size(vars.attachment) == 0]
+undo:
+  at: patch nodes
+  restores:
+    - vars.node.spec.?taints.orValue([]).filter(t, t.key == "node.kubernetes.io/out-of-service")
 afterwards: [{ delete: /api/v1/nodes/dead-$ROUND }]

@@ -3,6 +3,7 @@ story:
   en: A cache is killed at its memory limit, and its StatefulSet waits for the broken pod.
   ja: キャッシュがメモリ上限で強制終了され、StatefulSet はその Pod を待ち続けています。
 watch:
+  cache: /apis/apps/v1/namespaces/memory-$ROUND/statefulsets/cache
   pods: /api/v1/namespaces/memory-$ROUND/pods
 arrange:
   - apply:
@@ -27,3 +28,7 @@ kill-at: patch statefulsets
 mended:
   - vars.pods.items.all(p, p.spec.containers[0].resources.limits.memory == "384Mi")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
+undo:
+  at: patch statefulsets
+  restores:
+    - vars.cache.spec

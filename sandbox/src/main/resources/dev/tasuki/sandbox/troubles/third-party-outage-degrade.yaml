@@ -57,3 +57,7 @@ kill-at: sqs:StartMessageMoveTask
 mended:
   - vars.consumer.rested && vars.consumer.State == "Enabled"
   - vars.queue.MessageRetentionPeriod == "1209600" && vars.dead.ApproximateNumberOfMessages == "0"
+undo:
+  at: lambda:UpdateEventSourceMapping
+  restores:
+    - vars.consumer.State
