@@ -29,7 +29,7 @@ finish-2.message: >-
   配信に失敗する場合はバケットとキーのポリシーを確認してください。
   レコーダーと配信チャネルは手動で再作成してください。
 finding.message: >-
-  ${params.trail} ${params.recorder}: ${vars.faults}。
+  ${params.trail} ${params.recorder} の記録に次の異常があります: ${vars.faults}。
   実行すると ${vars.since} 以降の API 呼び出しを保全し、記録を再開します。
   配信先バケット（${steps.audit.bucket}）が自組織のものかと、直近の変更を確認してください: ${vars.actor}。
 gap.evidence: 欠落期間中のこのリージョンでの変更

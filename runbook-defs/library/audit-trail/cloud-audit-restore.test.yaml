@@ -67,9 +67,9 @@ cases:
       - { at: delivers/digestFile, by: taro, choose: undo, reason: contain first }
     expect: { outcome: failed, undone: [] }
   - name: somebody starts it while people think
-    answers: { audit-broken: [ { holds: true }, { holds: false } ] }
+    answers: { audit-broken/audit/status: [ { isLogging: false }, { isLogging: true } ] }
     people: [ { at: restore, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: works again, ran: [] }
   - name: a finding of GuardDuty names the trail
     alert:
       source: guardduty
@@ -81,3 +81,15 @@ cases:
     params: { baseline: false }
     answers: { settings: { trail: { s3BucketName: theirs } }, status: { isLogging: true } }
     expect: { outcome: handed-over, ran: [], message: delivers to theirs }
+  - name: a stop of the recorder names it and who did it
+    alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
+             labels: { eventName: StopConfigurationRecorder },
+             detail: { userIdentity: { arn: mallory }, requestParameters: { configurationRecorderName: default } } }
+    expect: { starts: { start: propose, params: { recorder: default, actor: mallory } } }
+  - name: a stop that AWS denied starts nothing
+    alert: { source: eventbridge, account: "111122223333", labels: { eventName: StopLogging },
+             detail: { errorCode: AccessDenied, requestParameters: { name: main } } }
+    expect: { starts: false }
+  - name: it needs a trail or a recorder
+    params: { trail: "" }
+    expect: { outcome: refused, ran: [], message: "list-trails" }

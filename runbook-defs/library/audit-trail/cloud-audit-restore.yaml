@@ -83,8 +83,8 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.trail} ${params.recorder}: ${vars.faults}. It would save the calls since ${vars.since} and restore
-        recording. Look at whether the bucket (${steps.audit.bucket}) is yours, and at the last change: ${vars.actor}.
+        The recording of ${params.trail} ${params.recorder} has these faults: ${vars.faults}. It would save the calls since
+        ${vars.since} and mend them. Look at whether the bucket (${steps.audit.bucket}) is yours, and at the last change: ${vars.actor}.
 
 protect:
   - id: gap                               # the event history needs no trail, but has no data events

@@ -9,6 +9,7 @@ given:
     versions: { versions: [ { version: $LATEST }, { version: "9" }, { version: "10" }, { version: "11" }, { version: "12" } ] }
     concurrency: {}
     longest: { max: 30000 }
+    rollBack: { revisionId: r2 }
     succeeds: { points: [ { at: now+5m } ] }
 cases:
   - name: diagnose names the version before, and changes nothing
@@ -29,7 +30,7 @@ cases:
     expect:
       inputs:
         rollBack: { params: { functionVersion: "11" } }
-        rollBack/undo/rollForward: { params: { routingConfig: { additionalVersionWeights: { "12": 0.5 } } } }
+        rollBack/undo/rollForward: { params: { revisionId: r2, routingConfig: { additionalVersionWeights: { "12": 0.5 } } } }
   - name: a timeout is doubled, silence proves nothing, and an undo sets it back
     params: { steady: 1m }
     answers: { aliases: {}, succeeds: {} }
@@ -60,6 +61,10 @@ cases:
     answers: { errors: { average: 0.005 } }
     expect: { outcome: no-action, ran: [] }
   - name: the errors end while people think
-    answers: { lambda-fails: [ { holds: true }, { holds: false } ] }
+    answers: { lambda-fails/rate/errors: [ { average: 0.5 }, { average: 0.005 } ] }
     people: [ { at: rollBack, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: no more errors, ran: [] }
+  - name: an alarm on an alias names both
+    alert: { source: cloudwatch, name: errors, account: "111122223333",
+             labels: { namespace: AWS/Lambda, metric: Errors, FunctionName: invoices, Resource: "invoices:live" } }
+    expect: { starts: { start: propose, params: { name: invoices, alias: live } } }

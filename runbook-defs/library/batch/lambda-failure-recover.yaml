@@ -96,6 +96,7 @@ act:
             name: ${steps.fn.alias}
             functionVersion: ${steps.fn.version}
             routingConfig: { additionalVersionWeights: "${steps.fn.weights}" }
+            revisionId: ${optional.ofNonZeroValue(steps.rollBack.revisionId.orValue(""))}    # nor is a later fix undone
   - id: prolong
     title: Double the timeout
     when: vars.remedy[0] == "timeout"

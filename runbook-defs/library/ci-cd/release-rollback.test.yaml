@@ -128,7 +128,7 @@ cases:
           history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
           { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
           { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
-      application:
+      argocd-unchanged/latest/application:
         { status: { operationState: { phase: Succeeded },
           history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
           { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
@@ -195,3 +195,13 @@ cases:
     answers: { prometheus.query: { found: false } }
     people: [{ at: back, by: hanako, approve: true }]
     expect: { outcome: handed-over, message: NOT checked, ran: [back/deployment], undone: [] }
+
+  - name: an alert of Argo CD names the Application
+    alert: { name: ArgoCdAppUnhealthy, labels: { cluster: prod-a, dest_namespace: shop, name: web } }
+    expect: { starts: { start: propose, params: { namespace: shop, workload: Application/web } } }
+
+  - name: a sync that is under way is not disturbed
+    answers:
+      app: { workload: Deployment/api, managedBy: { tool: argocd, name: shop } }
+      application: { status: { operationState: { phase: Running }, history: [{ id: 0, deployedAt: "2026-01-05T08:40:00Z" }] } }
+    expect: { outcome: refused, ran: [], message: "still syncing shop" }

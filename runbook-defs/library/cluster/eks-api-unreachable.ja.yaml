@@ -2,7 +2,7 @@ texts: ja
 title: EKS クラスターの API の復旧
 summary: >-
   変更は AWS の API だけで行います。
-  承認後に、KMS キーの有効化、指定ネットワークの許可、ロールへの一時的な権限付与を行います。
+  承認後に、KMS キーの有効化、指定ネットワークの許可、ロールへの 1 時間の管理者権限付与を行います。キーとネットワークの変更は残ります。
   それ以外の原因では承認なしで AWS サポートにケースを起票します。
   Webhook・過負荷・サブネット削除・別 AZ や別クラスターへの退避は手動で対応します。
 symptoms.1: kubectl がタイムアウトする
@@ -26,10 +26,9 @@ findingKey.message: >-
 finding.message: >-
   ${target.eks} は ${steps.api.status}、/readyz は ${steps.api.readyz} です。
   AWS が報告している問題: [${(steps.api.issues + steps.around.awsIssues).join(", ")}]。
-  プライベートエンドポイント: ${steps.api.vpc.endpointPrivateAccess}、許可中のパブリックネットワーク: [${steps.api.admitted.join(", ")}]。
-  実行すると [${steps.api.lockedOut.join(", ")}] を許可し、rescueRole に権限を付与します。
-  どちらもなければサポートケースを起票します。
-  ${steps.api.vpc.clusterSecurityGroupId}（network-path-restore）と直近の変更を確認してください: ${steps.changes.latest}。
+  実行するとサポートケースを起票します。
+  許可中のネットワーク [${steps.api.admitted.join(", ")}]（追加は networks で指定）、セキュリティグループ
+  ${steps.api.vpc.clusterSecurityGroupId}（network-path-restore）、直近の変更を確認してください: ${steps.changes.latest}。
 before.evidence: 変更前のクラスター
 key.title: クラスターの KMS キーを有効化
 key.gate: >-
@@ -42,3 +41,7 @@ assert-3.message: API が Tasuki の認証情報を拒否しています。rescu
 finish-2.message: 'Tasuki では修復できない原因です。サポートケース: ${steps.support.caseId.orValue(''-'')}。'
 close.title: 許可するネットワークを元に戻す
 support.title: AWS サポートにケースを起票
+findingAccess.message: >-
+  API が許可しているネットワークは [${steps.api.admitted.join(", ")}] です（/readyz: ${steps.api.readyz}）。
+  実行するとネットワーク [${steps.api.lockedOut.join(", ")}] を追加し、ロール [${params.rescueRole.orValue("")}] に一時的な権限を付与します。
+  意図的な遮断でないか確認してください。直近の変更: ${steps.changes.latest}。

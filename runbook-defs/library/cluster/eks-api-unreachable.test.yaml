@@ -88,9 +88,14 @@ cases:
     expect: { outcome: handed-over, ran: [support], message: case-1 }
   - name: the API comes back while people think
     params: { networks: [198.51.100.0/24] }
-    answers: { eks-api-troubled: [ { holds: true }, { holds: false } ] }
+    answers:
+      api/readyz: { ok: true }
+      eks-api-troubled/api/readyz: { ok: true }
+      eks-api-troubled/api/cluster:
+        - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] } } }
+        - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
     people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: well again, ran: [] }
   - name: a network that somebody removed meanwhile is not admitted again
     params: { networks: [198.51.100.0/24] }
     answers: { eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: false } } } }
@@ -110,3 +115,17 @@ cases:
       - { at: ready, by: taro, choose: undo, reason: no help }
       - { at: admit/undo/untouched, by: taro, choose: abort, leave: true, reason: it was changed }
     expect: { ran: [admit], undone: [], debts: [admit] }
+  - name: diagnose names the networks that it would admit
+    mode: diagnose
+    params: { networks: [192.0.2.0/24, 198.51.100.0/24] }
+    expect: { outcome: done, ran: [], message: "It would add the networks [198.51.100.0/24]" }
+  - name: diagnose promises no support case where Tasuki itself is refused
+    mode: diagnose
+    answers: { api/readyz: { error: denied } }
+    expect: { outcome: refused, ran: [], message: "refuses Tasuki's identity" }
+  - name: an alert of kube-prometheus proposes it
+    alert: { name: KubeAPIDown, labels: { cluster: prod-a } }
+    expect: { starts: { target: prod-a, start: propose } }
+  - name: an issue that AWS reports is diagnosed
+    alert: { source: health, name: AWS_EKS_OPERATIONAL_ISSUE, account: "111122223333" }
+    expect: { starts: { start: diagnose } }

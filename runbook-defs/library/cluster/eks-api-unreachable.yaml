@@ -3,9 +3,9 @@ title: Get the API of an EKS cluster back
 category: cluster
 owner: "@platform-sre"
 summary: >-
-  Makes changes only through AWS. If people agree, it enables the cluster's KMS key, admits the networks that you name,
-  or lends a role access. For any other cause it opens a case with AWS Support, without asking. Webhooks, overload,
-  deleted subnets and moving to another zone or cluster are left to a person.
+  Makes changes only through AWS. If people agree, it enables the cluster's KMS key or admits the networks that you name,
+  both for good, or makes a role administrator for an hour. For any other cause it opens a case with AWS Support, without
+  asking. Webhooks, overload, deleted subnets and moving to another zone or cluster are left to a person.
 symptoms: [kubectl times out, API server is down, locked out of the cluster]
 target: cluster
 max-duration: 4h                          # waits, holds and waiting for people do not count
@@ -50,16 +50,25 @@ decide:
       message: >-
         The key ${steps.api.key} is ${steps.api.keyState}, so no API server can start (/readyz: ${steps.api.readyz}).
         It would enable the key. Look at who changed it, and why: ${steps.changes.latest}.
+  - assert: vars.mendable || steps.api.readyz != "denied"
+    message: The API refuses Tasuki's identity. Give "rescueRole", and mend the access entries or aws-auth with it.
+  - id: findingAccess
+    when: run.mode == "diagnose" && vars.mendable
+    finish:
+      outcome: done
+      message: >-
+        The API admits [${steps.api.admitted.join(", ")}] (/readyz: ${steps.api.readyz}). It would add the networks
+        [${steps.api.lockedOut.join(", ")}], and lend access to the role [${params.rescueRole.orValue("")}].
+        Look at whether people were locked out on purpose. Last change: ${steps.changes.latest}.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${target.eks} is ${steps.api.status}; /readyz: ${steps.api.readyz}. Issues that AWS reports:
-        [${(steps.api.issues + steps.around.awsIssues).join(", ")}]. Private endpoint:
-        ${steps.api.vpc.endpointPrivateAccess}; public networks: [${steps.api.admitted.join(", ")}]. It would admit
-        [${steps.api.lockedOut.join(", ")}] and lend "rescueRole" access, or with neither open a support case. Look at
-        ${steps.api.vpc.clusterSecurityGroupId} (network-path-restore) and the last change: ${steps.changes.latest}.
+        [${(steps.api.issues + steps.around.awsIssues).join(", ")}]. It would open a support case. Look at the admitted
+        networks [${steps.api.admitted.join(", ")}] (add yours with "networks"), at the security group
+        ${steps.api.vpc.clusterSecurityGroupId} (network-path-restore), and at the last change: ${steps.changes.latest}.
 
 protect:
   - id: before
@@ -120,8 +129,6 @@ act:
     when: params.rescueRole.hasValue()
     run: temporary-access
     with: { role: "${params.rescueRole.value()}", period: "${params.rescueFor}" }
-  - assert: vars.mendable || steps.api.readyz != "denied"
-    message: The API refuses Tasuki's identity. Give "rescueRole", and mend the access entries or aws-auth with it.
   - when: "!vars.mendable"
     steps:
       - id: support

@@ -31,7 +31,7 @@ given:
 cases:
   - name: diagnose names what it would stop, and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], spare 5" }
+    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], and leave 5 other" }
   - name: only the forgotten instance is stopped, in the region of the anomaly
     people: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [tag, stop],
@@ -65,10 +65,51 @@ cases:
     params: { anomaly: planned }
     expect: { outcome: no-action, ran: [] }
   - name: somebody calls it planned while people think
-    answers: { cost-unexplained: [ { holds: true }, { holds: false } ] }
+    answers:
+      cost-unexplained/cost/anomalies:
+        - { anomalies: [ { anomalyId: gpu } ] }
+        - { anomalies: [ { anomalyId: gpu, feedback: PLANNED_ACTIVITY } ] }
     people: [ { at: contain, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: as expected, ran: [] }
   - name: without GuardDuty a person decides
     answers: { detectors: { error: denied } }
     people: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, asked: [contain], ran: [tag, stop] }
+  - name: the group of a managed node group is not capped
+    params: { group: web }
+    answers: { sizes: { autoScalingGroups: [ { tags: [ { key: "eks:nodegroup-name" } ] } ] } }
+    expect: { outcome: refused, ran: [], message: "EKS manages it" }
+  - name: more than 20 instances are too many for one question
+    answers:
+      running:
+        reservations:
+          - instances:
+              - { instanceId: i-1, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-2, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-3, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-4, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-5, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-6, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-7, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-8, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-9, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-10, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-11, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-12, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-13, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-14, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-15, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-16, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-17, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-18, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-19, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-20, launchTime: now, rootDeviceType: ebs }
+              - { instanceId: i-21, launchTime: now, rootDeviceType: ebs }
+    expect: { outcome: refused, ran: [], message: "21 instances were found" }
+  - name: an anomaly proposes it
+    alert: { source: eventbridge, name: Anomaly Detected, account: "111122223333", labels: { source: aws.ce },
+             detail: { anomalyId: gpu } }
+    expect: { starts: { start: propose, params: { anomaly: gpu } } }
+  - name: a billing alarm is diagnosed
+    alert: { source: cloudwatch, name: bill, account: "111122223333", labels: { metric: EstimatedCharges } }
+    expect: { starts: { start: diagnose } }

@@ -3,10 +3,10 @@ title: Stop the instances behind a sudden rise in cost
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Says what costs more. If a person agrees, it tags and stops up to 20 instances that began with the anomaly, and caps
-  a group that you name. It spares nodes, members of groups, old instances that were only started again, and what is
-  tagged as production or tasuki:keep. Three days later it looks again. Other services, deleting, budgets and
-  commitments are left to a person.
+  Says what costs more. If a person agrees, it tags and stops up to 20 instances that began with the anomaly, and after
+  a question of its own caps a group that you name. Tags, stops and cap stay. It spares nodes, members of groups, old
+  instances that were only started again, and what is tagged as production or tasuki:keep. Three days later it looks
+  again. Other services, deleting, budgets and commitments are left to a person.
 symptoms: [AWS bill jumps, forgotten test instances, Auto Scaling runs away]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
@@ -63,9 +63,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would stop [${vars.names}], spare
-        ${steps.suspects.spared} and cap [${params.group.orValue("")}]. Severe findings of GuardDuty:
-        ${steps.suspects.threats} (?: not read). Look at who started them, and ask whether they are needed.
+        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would stop [${vars.names}], and leave
+        ${steps.suspects.spared} other new instances running. Group to cap: [${params.group.orValue("")}]. Severe findings of
+        GuardDuty on them: ${steps.suspects.threats} (? means that it is off or unreadable).
+        Look at who started them, and ask whether they are needed.
   - assert: size(vars.ids) <= 20
     message: ${size(vars.ids)} instances were found, and a run stops 20 at most. Choose some with "only".
 

@@ -5,7 +5,8 @@ summary: >-
   ライターと最適なレプリカを調べ、承認後に 1 回だけフェイルオーバーします。
   接続は通常 1〜2 分切れます。
   フェイルバックはしません。
-  ElastiCache と MemoryDB は自動で切り替わるため、切り替わらない場合は手動で対応します。
+  グローバルデータベースは別リージョンへ切り替え、書き込みを失うのは allowDataLoss を指定した場合だけです。
+  ElastiCache と MemoryDB は手動で対応します。
 symptoms.1: データベースが応答しない
 symptoms.2: ライターがハングしている
 symptoms.3: DB 接続がタイムアウトする
@@ -32,9 +33,8 @@ assert-3.message: >-
   レプリカを追加するか、バックアップ（${steps.db.restorable} まで）から復元してください。
 finding.message: >-
   ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
-  実行すると ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms、-1 は不明、許容値 ${params.maxLagMillis}）へフェイルオーバーします。
-  遅延が不明、直近のバックアップがない、保留中の変更がある場合は、despite で指定しない限り停止します。
-  直近のイベント: ${steps.events.last}。
+  実行すると ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms）へフェイルオーバーします。
+  直近のイベント: ${steps.events.last.orValue("?")}。
   AWS の障害情報: ${size(steps.around.awsIssues)} 件。
   負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。
 failover.title: ${steps.db.name} を ${steps.db.heir} へフェイルオーバー
@@ -44,3 +44,8 @@ failover.gate: >-
   許容するリスク: [${params.despite.join(", ")}]。
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。
+findingRisky.message: >-
+  ${steps.db.name} は ${steps.db.status} です。このままでは ${steps.db.heir} へフェイルオーバーしません。
+  レプリカの遅延は ${steps.db.lagMillis} ms です（許容値 ${params.maxLagMillis}、-1 は不明）。
+  despite での許容が必要なリスク: [${vars.risks.join(", ")}]。
+  遅延、バックアップ、保留中の変更を確認してください。

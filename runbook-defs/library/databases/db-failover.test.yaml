@@ -48,9 +48,10 @@ cases:
       ran: [failover/promote]
       inputs: { failover/promote: { params: { targetDBInstanceIdentifier: c } } }
       states: { writable/postgres: done, calm: done }
-  - name: a Multi-AZ instance reboots onto its standby
+  - name: a Multi-AZ instance reboots onto its standby, also if its events cannot be read
     params: { kind: instance, probeSchema: shop }
     answers:
+      events: { error: denied }
       db/instance:
         dbInstances:
           - { engine: mysql, dbInstanceStatus: available, multiAZ: true, availabilityZone: one,
@@ -86,9 +87,10 @@ cases:
       - { at: failover, by: taro, choose: abort, after: 1m, reason: b writes }
     expect: { outcome: aborted, ran: [] }
   - name: the alarm ends while people think
-    answers: { alarm-fires: [ { holds: true }, { holds: false } ] }
+    params: { alarm: slow }
+    answers: { alarm-fires/alarms: [ { metricAlarms: [ { stateValue: ALARM } ] }, { metricAlarms: [ { stateValue: OK } ] } ] }
     people: [ { at: failover, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: is OK again, ran: [] }
   - name: an undo does not fail back
     answers: { promoted: { error: denied }, db-has-heir: { holds: true } }
     people:
@@ -156,3 +158,31 @@ cases:
   - name: a misspelled risk is refused
     params: { despite: [lag] }
     expect: { outcome: refused, ran: [], message: takes only unknown-lag }
+  - name: diagnose says what would stop the failover
+    mode: diagnose
+    params: { despite: [pending-change] }
+    answers:
+      db/lag: { found: false }
+      db/cluster:
+        dbClusters:
+          - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
+              dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
+    expect: { outcome: done, ran: [], message: "would have to accept: [unknown-lag, no-backup]" }
+  - name: diagnose promises no failover to a reader that is too far behind
+    mode: diagnose
+    answers: { db/lag: { found: true, value: 5001 } }
+    expect: { outcome: done, ran: [], message: It would NOT fail over to c }
+  - name: full storage is no reason to fail over
+    answers: { db/cluster: { dbClusters: [ { status: storage-full } ] } }
+    expect: { outcome: refused, ran: [], message: "the same trouble" }
+  - name: a global database does not move to the region that writes
+    params: { kind: global, region: us-east-1 }
+    expect: { outcome: refused, ran: [], message: "that of the secondary cluster" }
+  - name: an alarm on a cluster proposes it
+    alert: { source: cloudwatch, name: slow, account: "111122223333",
+             labels: { namespace: AWS/RDS, metric: WriteLatency, DBClusterIdentifier: orders } }
+    expect: { starts: { start: propose, params: { database: orders, kind: cluster, alarm: slow } } }
+  - name: an alarm on its readers starts nothing
+    alert: { source: cloudwatch, name: busy, account: "111122223333",
+             labels: { namespace: AWS/RDS, metric: CPUUtilization, DBClusterIdentifier: orders, Role: READER } }
+    expect: { starts: false }

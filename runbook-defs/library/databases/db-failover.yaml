@@ -4,8 +4,8 @@ category: databases
 owner: "@platform-sre"
 summary: >-
   For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over
-  once. All connections break, usually for a minute or two. It never fails back. ElastiCache and MemoryDB fail over
-  by themselves; one that is stuck is left to a person.
+  once. All connections break, usually for a minute or two. It never fails back. A global database moves to another
+  region instead, and loses writes only with allowDataLoss. ElastiCache and MemoryDB are left to a person.
 symptoms: [database does not answer, writer hangs, database connections time out]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
@@ -65,16 +65,12 @@ steps:
             region: "${params.region}" }
   - id: events
     action: aws.call
-    with:
-      service: rds
-      operation: DescribeEvents
-      region: ${params.region}
-      params:
-        sourceIdentifier: ${steps.db.name}
-        sourceType: '${steps.db.isCluster ? "db-cluster" : "db-instance"}'
-        duration: 120
+    with: { service: rds, operation: DescribeEvents, region: "${params.region}",
+            params: { sourceIdentifier: "${steps.db.name}", duration: 120,
+                      sourceType: '${steps.db.isCluster ? "db-cluster" : "db-instance"}' } }
     evidence: Events of RDS in the last two hours
     keep: { last: 'max(result.events.map(e, string(e.date) + " " + e.message) + ["-"])' }
+    on-failure: continue                  # RDS keeps them for 14 days, and the failover is more urgent
 
   # Where a failover does not help.
   - when: steps.db.status in ["failing-over", "rebooting"]
@@ -88,16 +84,23 @@ steps:
     message: >-
       ${steps.db.name} has no available replica, or not the one that was named. Add one, or restore the backup,
       which reaches to ${steps.db.restorable}.
+  - set: { risks: "steps.db.risks.filter(risk, !(risk in params.despite))" }
+  - id: findingRisky
+    when: run.mode == "diagnose" && (size(vars.risks) > 0 || steps.db.lagMillis > params.maxLagMillis)
+    finish:
+      outcome: done
+      message: >-
+        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${steps.db.heir} as things are. That replica is
+        ${steps.db.lagMillis} ms behind (allowed: ${params.maxLagMillis}; -1: unknown). Risks that "despite" would have to
+        accept: [${vars.risks.join(", ")}]. Look at the lag, the backup and pending modifications.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
-        ${steps.db.heir}, which is ${steps.db.lagMillis} ms behind (-1: unknown; allowed: ${params.maxLagMillis}).
-        Unknown lag, no recent backup or a pending modification stop it, unless "despite" names them.
-        Last event: ${steps.events.last}. Open issues of AWS: ${size(steps.around.awsIssues)}.
-        Look at slow queries and long transactions first: load follows the writer.
+        ${steps.db.heir}, which is ${steps.db.lagMillis} ms behind. Last event: ${steps.events.last.orValue("?")}. Open issues
+        of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.
 
   # Change. If the answer of RDS is lost, a person is asked, so that it never fails over twice.
   - id: failover
@@ -111,13 +114,9 @@ steps:
                        heir: "${steps.db.heir}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
                        despite: "${params.despite}" }
     run: db-promote
-    with:
-      database: ${steps.db.name}
-      isCluster: ${steps.db.isCluster}
-      writer: ${steps.db.writer}
-      heir: '${steps.db.engine == "mysql" ? "" : steps.db.heir}'    # a cluster of RDS for MySQL chooses by itself
-      steady: ${params.steady}
-      region: ${params.region}
+    with: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
+            heir: '${steps.db.engine == "mysql" ? "" : steps.db.heir}',    # a cluster of RDS for MySQL chooses by itself
+            steady: "${params.steady}", region: "${params.region}" }
 
   # Verify.
   - id: writable

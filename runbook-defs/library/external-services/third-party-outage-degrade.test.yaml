@@ -82,7 +82,7 @@ cases:
   - name: the partner comes back while people think
     answers:
       read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
-      answers: [{ ok: false }, { ok: true }]
+      partner-work-left/latest/answers: [{ ok: false }, { ok: true }]
     people:
       - { at: buffer, by: hanako, approve: true }
     expect: { outcome: no-action, message: "answers again", ran: [] }
@@ -104,3 +104,15 @@ cases:
     answers:
       consumers: {}
     expect: { outcome: handed-over, message: "expire after 96 hours", ran: [] }
+
+  - name: a queue of another region is not mistaken for one of the same name
+    params: { region: eu-west-1 }
+    expect: { outcome: refused, ran: [], message: "The queue is in eu-west-1" }
+
+  - name: dead letters of two queues are left alone
+    answers: { sources: { queueUrls: [a, b] } }
+    expect: { outcome: refused, ran: [], message: "of 2 queues" }
+
+  - name: a partner is not guessed
+    answers: { tags: {} }
+    expect: { outcome: refused, ran: [], message: "no partner is known" }

@@ -3,9 +3,9 @@ title: Buffer work while a partner is down, and send it afterwards
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14
-  days, stops the consumers, waits up to 48 hours for the partner, and starts them again. A second
-  question sends the dead letters back at a limited rate. The longer retention stays. Messages still expire
+  For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14 days, stops the
+  consumers, waits for the partner, and starts them again. If 48 hours pass, they stay off and the run waits for a person.
+  A second question sends the dead letters back at a limited rate. The longer retention stays. Messages still expire
   after 14 days. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
@@ -84,6 +84,13 @@ decide:
         The partner is down (${steps.partner.says}): ${steps.partner.messages} dead letters, and ${steps.queue.messages} messages
         that expire after ${steps.queue.retentionHours} hours. It would stop the consumers of ${steps.sources.names[0]} until the
         partner is back. Look at its status page, and at whether the queue also carries other work.
+
+protect:
+  - id: before
+    action: aws.call
+    with: { service: sqs, operation: GetQueueAttributes, params: { queueUrl: "${steps.queue.url}", attributeNames: [All] } }
+    evidence: The queue before any change
+    on-failure: continue                  # an installation may have no store for evidence
 
 act:
   - id: buffer

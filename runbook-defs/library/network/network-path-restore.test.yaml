@@ -29,6 +29,7 @@ cases:
       - { at: each.1/permission/outbound, by: hanako, approve: true }
     expect:
       outcome: done
+      ran: [each.0/permission/inbound, each.1/permission/outbound]
       inputs:
         each.0/permission/inbound:
           params:
@@ -121,9 +122,14 @@ cases:
     params: { only: "3306" }
     expect: { outcome: no-action, ran: [] }
   - name: somebody restores it while people think
-    answers: { network-drifted: [ { holds: true }, { holds: false } ] }
+    params: { only: "5432" }
+    answers:
+      network-drifted/drift/group:
+        - { securityGroups: [ {} ] }
+        - securityGroups:
+            - ipPermissions: [ { ipProtocol: tcp, fromPort: 5432, toPort: 5432, userIdGroupPairs: [ { groupId: sg-app } ] } ]
     people: [ { at: each.0/permission/inbound, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: has its rules back, ran: [] }
   - name: a deleted route proposes the state of a minute before
     alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
              labels: { eventName: DeleteRoute, eventSource: ec2.amazonaws.com },
@@ -135,3 +141,15 @@ cases:
       - { at: each.1/permission/outbound, by: hanako, approve: false, reason: too wide }
       - { at: each.0/permission/inbound/undo, by: taro, choose: retry, reason: revoke it }
     expect: { ran: [each.0/permission/inbound], undone: [each.0/permission/inbound] }
+  - name: a state of more than seven days ago is not restored
+    params: { goodAt: "2025-12-29T08:00:00Z" }
+    expect: { outcome: refused, ran: [], message: "not within the last seven days" }
+  - name: more than ten rules are too many for one run
+    answers:
+      past:
+        configurationItems:
+          - configuration: >-
+              {"ipPermissions": [{"ipProtocol": "-1", "userIdGroupPairs": [{"groupId": "sg-0"},
+              {"groupId": "sg-1"}, {"groupId": "sg-2"}, {"groupId": "sg-3"}, {"groupId": "sg-4"}, {"groupId": "sg-5"},
+              {"groupId": "sg-6"}, {"groupId": "sg-7"}, {"groupId": "sg-8"}, {"groupId": "sg-9"}, {"groupId": "sg-10"}]}]}
+    expect: { outcome: refused, ran: [], message: "11 rules differ" }

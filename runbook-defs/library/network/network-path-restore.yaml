@@ -3,10 +3,10 @@ title: Put back a network rule that was removed or changed
 category: network
 owner: "@platform-sre"
 summary: >-
-  Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Puts back
-  what is missing, then removes new denials of an ACL. It asks for each rule; after a no, earlier routes and ACL
-  entries are undone, and earlier rules of a group are revoked only on a person's order. Other new rules stay.
-  NetworkPolicies, and finding the resource that blocks a path, are left to a person.
+  Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Asking for each
+  rule, it puts back what is missing, then removes new denials of an ACL. Other new rules stay. A no undoes the earlier
+  rules too; those of a security group only on a person's order. With "between" it ends with a paid run of Reachability
+  Analyzer, without asking. NetworkPolicies, and finding the resource that blocks a path, are left to a person.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
 target: account
 max-duration: 45m                         # waits, holds and waiting for people do not count

@@ -1,9 +1,12 @@
 texts: ja
 title: NotReady が続くノードの交換
 summary: >-
-  ノードが自然に復旧するか待ちます。復旧せず、承認が得られたら、cordon とドレインを行い、Auto Scaling
-  グループにインスタンスを交換させ、新しいノードが Ready になるまで待ちます。Karpenter と Auto Mode では、代わりに
-  NodeClaim を削除します。Fargate のノードはドレインのみ行い、ハイブリッドノードのマシンは人が交換します。
+  ノードが自然に復旧するか 5 分間待ちます。
+  復旧せず、承認が得られたら、cordon とドレインを行い、Auto Scaling グループにインスタンスを交換させ、新しいノードが Ready になるまで待ちます。
+  emptyDir などノード上のデータは失われます。
+  Karpenter と Auto Mode では、代わりに NodeClaim を削除します。
+  Fargate のノードはドレインのみ行い、ハイブリッドノードのマシンは人が交換します。
+  稼働中のノードには node-retire を、停止したノードに残ったボリュームには node-volumes-release を使います。
 symptoms.1: ノードが NotReady
 symptoms.2: ノードに到達できない
 symptoms.3: kubelet が状態を報告しない
@@ -12,7 +15,7 @@ parameters.patience: 自然復旧を待つ時間
 parameters.steady: 新しいノードが最後に Ready を保つべき時間
 fleet.title: クラスターの全ノードを確認
 assert-1.message: ${target.name} に ${params.node} というノードはありません。
-assert-2.message: ノードの 20 % 超が NotReady です。ノード単体の障害ではありません。
+assert-2.message: ノードの 20 % 超が NotReady です。ノード単体の障害ではありません。ネットワーク、AZ、コントロールプレーンを確認してください。
 recovers.title: ${params.node} が自然に復旧するか確認
 finish-1.message: ${params.node} は Ready に戻りました。
 survey.title: ノードを調査

@@ -11,7 +11,7 @@ given:
         - { name: n4, uid: u4, ready: true }
         - { name: n5, uid: u5, ready: true }
     recovers: { name: n1, uid: u1, ready: false }
-    node-not-ready: { holds: true }
+    node-not-ready/node: { ready: false }
     nodes-mostly-ready/nodes: { items: [{ ready: false }, { ready: true }] }
     object: { uid: u1, instanceId: i-1, conditions: { Ready: Unknown } }
     plan: { evictsCount: 2 }
@@ -191,9 +191,10 @@ cases:
 
   - name: a node that recovers while people think is left alone
     answers:
-      node-not-ready: [ { holds: true }, { holds: false } ]
+      node-not-ready/node: [ { ready: false }, { ready: true } ]
     expect:
       outcome: no-action
+      message: n1 is Ready again
       asked: [replace]
       ran: []
 
@@ -251,3 +252,20 @@ cases:
         - { error: denied }
     more-people: [{ at: settled, by: hanako, choose: abort, reason: the group starts none }]
     expect: { outcome: aborted }
+
+  - name: a new node of the same managed group ends the run
+    answers:
+      object: { uid: u1, instanceId: i-1, labels: { eks.amazonaws.com/nodegroup: web } }
+      settled: { items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: web } }] }
+    expect: { outcome: done, ran: [cordon, drain, terminate] }
+
+  - name: the NodeClaim of another node is not deleted
+    answers:
+      object: { uid: u1, instanceId: i-1, labels: { karpenter.sh/nodepool: general } }
+      claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n2 } }] }
+    people: []
+    expect: { outcome: refused, ran: [], message: "No single NodeClaim" }
+
+  - name: the alert of kube-prometheus starts it
+    alert: { name: KubeNodeUnreachable, labels: { cluster: prod-a, node: n1 } }
+    expect: { starts: { target: prod-a, start: execute, params: { node: n1 } } }

@@ -3,10 +3,11 @@ title: Replace a node that stays NotReady
 category: node
 owner: "@platform-sre"
 summary: >-
-  Waits whether the node recovers by itself. If it does not, and a person agrees, cordons and drains
-  it, has its Auto Scaling group replace the instance, and waits until a new node is Ready.
-  Under Karpenter or Auto Mode it deletes the NodeClaim instead. A Fargate node is only drained, and the
-  machine of a hybrid node is left to a person.
+  Gives the node five minutes to recover. If it does not, and a person agrees, cordons and drains
+  it, has its Auto Scaling group replace the instance, and waits until a new node is Ready. What is on its own disks,
+  such as emptyDir, is lost. Under Karpenter or Auto Mode it deletes the NodeClaim instead. A Fargate node is only
+  drained, and the machine of a hybrid node is left to a person. For a node that still works use node-retire, and
+  for volumes that stay attached to a stopped one node-volumes-release.
 symptoms: [node is NotReady, node is unreachable, kubelet stopped posting status]
 target: cluster
 lock: node/${params.node}
@@ -30,11 +31,11 @@ preflight:
   - id: fleet
     title: All nodes of the cluster
     action: kubernetes.list
-    with: { kind: Node }
+    with: { kind: Node, limit: 5000 }
   - assert: steps.fleet.items.exists(n, n.name == params.node)
     message: No node of this name (${params.node}) in ${target.name}.
   - assert: size(steps.fleet.items.filter(n, !n.ready)) <= max([1, size(steps.fleet.items) / 5])   # one is always allowed
-    message: More than 20 % of the nodes are NotReady. That is no node fault.
+    message: More than 20 % of the nodes are NotReady. That is no node fault. Look at the network, the zone and the control plane.
   - id: recovers
     title: Does ${params.node} recover by itself?
     action: kubernetes.get
@@ -95,7 +96,7 @@ act:
       - id: before
         title: The nodes before ${params.node} is replaced
         action: kubernetes.list
-        with: { kind: Node }
+        with: { kind: Node, limit: 5000 }
       - id: terminate
         title: Have the instance of ${params.node} replaced
         action: aws.asg.replace-instance
@@ -112,7 +113,7 @@ verify:
     title: A new node is Ready in place of ${params.node}
     when: steps.survey.provisioner.endsWith("-group")
     action: kubernetes.list
-    with: { kind: Node }
+    with: { kind: Node, limit: 5000, labelKeys: "${steps.survey.pool.map(label, label.key)}" }
     # Not "all are Ready", nor as many as before: old Node objects linger after their instance, and
     # autoscaling and other troubles take nodes away meanwhile.
     # Self-managed groups have no label that tells them apart: a new node of any of them counts.

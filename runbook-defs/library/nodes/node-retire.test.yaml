@@ -3,8 +3,8 @@ given:
   target: { name: prod-a }
   params: { node: i-1, steady: 5s }
   answers:
-    node-still-there: { holds: true }
-    nodes-mostly-ready: { holds: true }
+    node-still-there/nodes: { items: [{ instanceId: i-1 }] }
+    nodes-mostly-ready/nodes: {}
     found: { items: [{ name: n1, instanceId: i-1 }] }
     object: { uid: u1, instanceId: i-1, conditions: { DiskPressure: "True" } }
     plan: { evictsCount: 4 }
@@ -54,12 +54,12 @@ cases:
     more-people: [{ at: drain/assert-1, by: taro, choose: abort, reason: the budget is right }]
     expect: { outcome: aborted, ran: [drain/close, drain/evict], undone: [drain/close] }
   - name: nothing is retired while many nodes are ill
-    answers: { nodes-mostly-ready: { holds: false } }
+    answers: { nodes-mostly-ready/nodes: { items: [{}, {}, { ready: true }] } }
     more-people: [{ at: retire, by: taro, choose: abort, reason: the zone is down }]
     expect: { outcome: aborted, ran: [] }
   - name: a node that goes while people think needs nothing
-    answers: { node-still-there: [{ holds: true }, { holds: false }] }
-    expect: { outcome: no-action, ran: [] }
+    answers: { node-still-there/nodes: [{ items: [{ instanceId: i-1 }] }, {}] }
+    expect: { outcome: no-action, message: is gone, ran: [] }
   - name: an instance outside the cluster is left alone
     params: { node: i-2 }
     people: []
@@ -83,3 +83,6 @@ cases:
   - name: a scheduled retirement proposes it
     alert: { source: health, name: AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED, account: "123456789012", labels: { entity: i-1 } }
     expect: { starts: { start: propose, params: { node: i-1 } } }
+  - name: a node that flaps proposes it
+    alert: { name: KubeNodeReadinessFlapping, labels: { cluster: prod-a, node: n1 } }
+    expect: { starts: { start: propose, params: { node: n1 } } }

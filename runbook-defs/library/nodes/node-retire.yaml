@@ -98,7 +98,7 @@ act:
           - id: joined                    # no label tells self-managed groups apart: a node of any of them counts
             title: The new node is Ready
             action: kubernetes.list
-            with: { kind: Node, limit: 5000 }
+            with: { kind: Node, limit: 5000, labelKeys: "${steps.survey.pool.map(label, label.key)}" }
             keep:
               there: >-
                 result.items.exists(n, n.ready && n.created > vars.began - duration('1s')
@@ -115,7 +115,7 @@ act:
       - id: settled
         title: A new node stays Ready
         action: kubernetes.list
-        with: { kind: Node, limit: 5000 }
+        with: { kind: Node, limit: 5000, labelKeys: "${steps.survey.pool.map(label, label.key)}" }
         keep:
           there: >-
             result.items.exists(n, n.ready && n.created > vars.began - duration('1s')

@@ -3,7 +3,7 @@ given:
   target: { name: prod-a }
   params: { node: n1 }
   answers:
-    node-not-ready: { holds: true }
+    node-not-ready/node: { ready: false }
     node: { instanceId: i-1 }
     aws.call: { reservations: [{ instances: [{ state: { name: stopped } }] }] }
     record: {}
@@ -25,8 +25,8 @@ cases:
     more-people: [{ at: taint, by: taro, choose: abort, reason: it boots }]
     expect: { outcome: aborted, ran: [] }
   - name: a node that is Ready again needs nothing
-    answers: { node-not-ready: [{ holds: true }, { holds: false }] }
-    expect: { outcome: no-action, ran: [] }
+    answers: { node-not-ready/node: [{ ready: false }, { ready: true }] }
+    expect: { outcome: no-action, message: Ready again, ran: [] }
   - name: an abort takes the taint away
     answers: { detached: { error: denied } }
     more-people: [{ at: detached, by: taro, choose: abort, reason: cannot be verified }]

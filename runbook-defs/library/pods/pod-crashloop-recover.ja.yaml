@@ -5,6 +5,7 @@ summary: >-
   がクラッシュする原因を切り分け、ログを保全します。新しいリリースが原因なら切り戻し、原因不明なら再起動します。
   どちらも承認が必要です。メモリ不足と GitOps のリリースは専用のランブックに引き継ぎます。
   ConfigMap・Secret・イメージの欠落、プローブの失敗、ノード障害は手作業で対応します。依存先の疎通確認は行いません。
+  変更後も失敗が続く場合は、変更を残したまま人の判断を待ちます。
 symptoms.1: CrashLoopBackOff
 symptoms.2: Pod が再起動を繰り返す
 symptoms.3: Pod が Ready にならない
@@ -30,7 +31,7 @@ gitOps.message: >-
 noStart.message: >-
   ${vars.fault.pod} は起動できません: ${vars.fault.status} ${vars.fault.message}。再起動では直りません。
   ConfigMap、Secret、イメージ、ボリューム、ノードの不足がないか、イベントを確認してください。
-killed.message: ${vars.fault.pod} は liveness または startup プローブの失敗で停止されています。タイムアウトと呼び出し先を確認してください。
+killed.message: ${vars.fault.pod} はプローブの失敗で停止されているか、Ready になれません。タイムアウトと呼び出し先を確認してください。
 single.message: >-
   ${vars.name} は終了コード ${vars.fault.exitCode}
   で失敗しています。最後のログは「${steps.proof.lastLine}」です。 Deployment、StatefulSet、DaemonSet の Pod

@@ -186,3 +186,12 @@ cases:
         { workload: Pod/api, desired: 3, failing: 1, release: { revision: 0 },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
     expect: { outcome: handed-over, message: "belongs to no Deployment", ran: [] }
+
+  - name: a pod that runs and is not Ready is not restarted
+    answers:
+      app: { workload: Deployment/api, desired: 3, failing: 1, fault: { pod: api-1, status: Running } }
+    expect: { outcome: handed-over, message: "keeps it from being Ready", ran: [] }
+
+  - name: the alert names a StatefulSet
+    alert: { name: KubeStatefulSetReplicasMismatch, labels: { cluster: prod-a, namespace: shop, statefulset: db } }
+    expect: { starts: { start: propose, params: { workload: StatefulSet/db } } }

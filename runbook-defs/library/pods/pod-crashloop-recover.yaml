@@ -7,6 +7,7 @@ summary: >-
   rolls back; if nothing explains it, it restarts the pods. A person approves either. Lack of memory
   and releases by GitOps go to their own runbooks. A missing ConfigMap, Secret or image, a failing
   probe and a bad node are left to a person. It does not probe what the workload depends on.
+  If the pods still fail afterwards, the change stays and the run waits for a person.
 symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
 target: cluster
 max-duration: 45m
@@ -82,10 +83,10 @@ decide:
         ${vars.fault.pod} cannot start: ${vars.fault.status} ${vars.fault.message}. A restart would not help.
         Look at its events for a missing ConfigMap, Secret, image, volume or node.
   - id: killed
-    when: "!vars.badRelease && steps.proof.killedByProbe"
+    when: '!vars.badRelease && (steps.proof.killedByProbe || vars.fault.status == "Running" && vars.fault.restarts == 0)'
     finish:
       outcome: handed-over
-      message: A liveness or startup probe kills ${vars.fault.pod}. Look at its timeout, and at what it calls.
+      message: A probe kills ${vars.fault.pod}, or keeps it from being Ready. Look at its timeout, and at what it calls.
   - id: single
     when: vars.name.startsWith("Pod/")
     finish:

@@ -33,7 +33,7 @@ finding.message: >-
   で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、使用量の p99 は
   ${steps.usual.mi.orValue("?")}Mi、最後のリリースは ${vars.app.release.at} です。実行すると上限を ${vars.newMi}Mi
   に上げます。メモリのグラフを確認してください。増え続けていればリークで、これは一次対応にすぎません。
-raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？ Argo CD 管理下では自動同期を停止し、停止したままにします。
+raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 raised.message: >-

@@ -186,3 +186,7 @@ cases:
           status: Evicted } }
       node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
     expect: { outcome: handed-over, message: "n1 still has DiskPressure", ran: [] }
+
+  - name: the alert names a pod
+    alert: { name: KubernetesContainerOomKiller, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
+    expect: { starts: { start: propose, params: { namespace: shop, workload: Pod/api-1 } } }

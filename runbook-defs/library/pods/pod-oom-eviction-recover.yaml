@@ -100,7 +100,7 @@ act:
         title: Raise the memory limit
         gate: >-
           ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
-          If Argo CD manages it, auto-sync is paused and stays paused.
+          A request that equals the limit grows with it. If Argo CD manages it, auto-sync is paused and stays paused.
         guards:
           - memory-fits:
               limitMi: ${vars.newMi}

@@ -19,11 +19,6 @@ finish-1.message: >-
   ${params.identity} には IAM ポリシーを設定できません。
   ルートユーザーはパスワードと MFA を変更し、キーを無効化して AWS サポートに連絡してください。
   Identity Center ではユーザーを無効化し、セッションを終了して、許可セットで拒否してください。
-finding.message: >-
-  過去 7 日間に ${steps.who.arn} ${params.key} は [${steps.did.addresses}] から使用され、[${steps.did.changes}] を実行しました。
-  実行時の対応は、キーの無効化: ${vars.hasKey}、セッションの取り消し: ${vars.revoke}、全操作の拒否: ${vars.denyAll} です。
-  自組織のシステムも止まるため、どのアドレスが自組織のものか確認してください。
-  履歴を読み切れなかったリージョン: [${steps.did.unread}]。
 deactivate.title: ${params.key} を無効化
 deactivate.gate: ${steps.who.name} の ${params.key} を無効化しますか？[${steps.did.addresses}] のすべてで使えなくなります。
 revoke.title: ${steps.who.name} のセッションを取り消し

@@ -16,7 +16,15 @@ given:
 cases:
   - name: diagnose says what the key did, and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "from [203.0.113.9] for [RunInstances]" }
+    expect: { outcome: done, ran: [], asked: [], message: "from [203.0.113.9] for [RunInstances]. It would deactivate only" }
+  - name: diagnose says that it would deny a user whose key made a session
+    mode: diagnose
+    answers: { did/regions.0/calls: { events: [ { eventName: GetSessionToken, cloudTrailEvent: "{}" } ] } }
+    expect: { outcome: done, ran: [], message: deny the identity everything }
+  - name: diagnose says that it would revoke the sessions of a role
+    mode: diagnose
+    params: { identity: role/api, key: "" }
+    expect: { outcome: done, ran: [], message: It would revoke all sessions }
   - name: a key is deactivated
     people: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [deactivate], inputs: { deactivate: { user: ci } } }
@@ -76,9 +84,12 @@ cases:
     params: { identity: root }
     expect: { outcome: handed-over, ran: [], message: call AWS Support. In Identity Center }
   - name: somebody deactivates the key while people think
-    answers: { access-key-active: [ { holds: true }, { holds: false } ] }
+    answers:
+      access-key-active/keys:
+        - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
+        - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
     people: [ { at: deactivate, by: hanako, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: inactive already, ran: [] }
   - name: a key that AWS found in public proposes it
     alert: { source: health, name: AWS_RISK_CREDENTIALS_EXPOSED, account: "111122223333",
              labels: { entity: AKIAIOSFODNN7EXAMPLE } }
@@ -102,3 +113,22 @@ cases:
       - { at: deny, by: hanako, approve: true }
       - { at: deny, by: taro, approve: true }
     expect: { outcome: done, ran: [deactivate, deny], message: is contained }
+  - name: the guard refuses the way back into the account
+    params: { identity: role/OrganizationAccountAccessRole, key: "" }
+    answers:
+      who/role: { role: { arn: "arn:aws:iam::111122223333:role/OrganizationAccountAccessRole" } }
+      identity-untouchable/caller: { account: "111122223333" }
+    people:
+      - { at: revoke, by: hanako, approve: true }
+      - { at: revoke, by: taro, approve: true }
+      - { at: revoke, by: taro, choose: abort, after: 1m, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [] }
+  - name: a finding about a role names it
+    alert: { source: guardduty, name: "UnauthorizedAccess:IAMUser/InstanceCredentialExfiltration.OutsideAWS",
+             account: "111122223333", labels: { userType: AssumedRole, userName: api } }
+    expect: { starts: { start: propose, params: { identity: role/api } } }
+  - name: an attack sequence names its actor
+    alert: { source: guardduty, name: "AttackSequence:IAM/CompromisedCredentials", account: "111122223333",
+             labels: { resourceType: AttackSequence },
+             detail: { service: { detection: { sequence: { actors: [ { user: { type: IAMUser, name: ci } } ] } } } } }
+    expect: { starts: { start: propose, params: { identity: user/ci } } }

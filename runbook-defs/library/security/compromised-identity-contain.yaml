@@ -25,7 +25,7 @@ triggers:
     when: >-
       alert.labels.userType in ["IAMUser", "AssumedRole", "Root"] && (alert.name.startsWith("UnauthorizedAccess:IAMUser/")
       || alert.name in ["CredentialAccess:IAMUser/AnomalousBehavior", "Persistence:IAMUser/AnomalousBehavior",
-      "AttackSequence:IAM/CompromisedCredentials", "Policy:IAMUser/RootCredentialUsage"])
+      "Policy:IAMUser/RootCredentialUsage"])
     target: ${alert.account}
     with:
       identity: >-
@@ -33,6 +33,12 @@ triggers:
         : (alert.labels.userType == "IAMUser" ? "user/" : "role/") + alert.labels.userName}
       key: ${alert.labels.?accessKeyId}
       region: ${alert.region}
+    start: propose
+  - source: guardduty                     # an attack sequence has actors in place of an access key; the first is taken
+    when: alert.name == "AttackSequence:IAM/CompromisedCredentials"
+    target: ${alert.account}
+    with: { region: "${alert.region}", identity: '${alert.detail.service.detection.sequence.actors.filter(a, has(a.user))
+      .map(a, a.user.type == "Root" ? "root" : (a.user.type == "IAMUser" ? "user/" : "role/") + string(a.user.name))[0]}' }
     start: propose
   - source: health
     when: alert.name == "AWS_RISK_CREDENTIALS_EXPOSED"
@@ -62,12 +68,9 @@ decide:
   - set: { revoke: steps.who.isRole && !vars.denyAll, mark: '"at-" + string(int(run.started))' }
   - id: finding
     when: run.mode == "diagnose"
-    finish:
-      outcome: done
-      message: >-
-        In seven days ${steps.who.arn} ${params.key} was used from [${steps.did.addresses}] for [${steps.did.changes}].
-        It would deactivate the key: ${vars.hasKey}; revoke sessions: ${vars.revoke}; deny everything: ${vars.denyAll}.
-        Look at which addresses are yours, since those systems stop too. Regions not fully read: [${steps.did.unread}].
+    run: identity-finding                 # ends the run
+    with: { arn: "${steps.who.arn}", key: "${params.key}", denyAll: "${vars.denyAll}", addresses: "${steps.did.addresses}",
+            changes: "${steps.did.changes}", unread: "${steps.did.unread}" }
 
 act:                                      # an undo of these waits for a person's order
   - lock: identity/${steps.who.name}

@@ -93,3 +93,30 @@ cases:
     people:
       - { at: contain, by: hanako, approve: true }
     expect: { outcome: no-action, message: "in quarantine already", ran: [] }
+
+  - name: more than 20 pods are too many for one question
+    params: { scope: image }
+    answers:
+      peers:
+        items:
+          - { name: api-2, phase: Running, images: [api] }
+          - { name: api-3, phase: Running, images: [api] }
+          - { name: api-4, phase: Running, images: [api] }
+          - { name: api-5, phase: Running, images: [api] }
+          - { name: api-6, phase: Running, images: [api] }
+          - { name: api-7, phase: Running, images: [api] }
+          - { name: api-8, phase: Running, images: [api] }
+          - { name: api-9, phase: Running, images: [api] }
+          - { name: api-10, phase: Running, images: [api] }
+          - { name: api-11, phase: Running, images: [api] }
+          - { name: api-12, phase: Running, images: [api] }
+          - { name: api-13, phase: Running, images: [api] }
+          - { name: api-14, phase: Running, images: [api] }
+          - { name: api-15, phase: Running, images: [api] }
+          - { name: api-16, phase: Running, images: [api] }
+          - { name: api-17, phase: Running, images: [api] }
+          - { name: api-18, phase: Running, images: [api] }
+          - { name: api-19, phase: Running, images: [api] }
+          - { name: api-20, phase: Running, images: [api] }
+          - { name: api-21, phase: Running, images: [api] }
+    expect: { outcome: refused, ran: [], message: "21 pods match" }

@@ -67,6 +67,7 @@ cases:
   - name: a destination with too few pods gets no more traffic
     params: { from: api/v2 }
     answers:
+      mesh-has-room/current: { destinations: [{ name: api/v1, ready: 4 }] }
       mesh.route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
           { name: api/v2, weight: 20, ready: 5, pods: 5 }] }
@@ -113,7 +114,11 @@ cases:
   - name: stale proxies are restarted
     params: { restart: web }
     answers:
-      kubernetes.workload: { done: true, rolls: true, available: 3, desired: 3, kept: 3 }
+      kubernetes.workload: { done: true, rolls: true, available: 3, desired: 3, kept: 3, fault: { pod: web-1 } }
+      crashLog: {}
+      log: {}
+      manifest: {}
+      events: {}
     people:
       - { at: proxies/restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [proxies/restart] }
@@ -121,7 +126,8 @@ cases:
   - name: a restart that stops all pods is refused
     params: { restart: web }
     answers:
-      kubernetes.workload: { rolls: true, available: 3, needed: 2 }
+      kubernetes.workload: {}
+      workload-may-roll/current: { rolls: true, available: 3, needed: 2 }
     people:
       - { at: proxies/restart, by: hanako, approve: true }
       - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run }

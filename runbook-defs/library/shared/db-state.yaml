@@ -69,6 +69,9 @@ steps:
       statistic: Maximum
       region: ${params.region}
     keep: { millis: '!result.found ? -1 : int(result.value * (vars.engine in ["mysql", "postgres"] ? 1000.0 : 1.0))' }
+  - set:
+      restorable: steps.cluster.restorable.or(steps.instance.restorable).orValue(timestamp(0))
+      pending: steps.cluster.pending.or(steps.instance.pending).orValue(false)
 outputs:
   name: 'vars.cluster == "" ? params.database : vars.cluster'
   isCluster: vars.cluster != ""
@@ -77,7 +80,10 @@ outputs:
   writer: steps.cluster.writer.or(steps.instance.writer).orValue("")
   heir: vars.heir                         # empty if nobody can take over
   lagMillis: steps.lag.millis.orValue(0)  # below 0 if it is unknown
-  restorable: steps.cluster.restorable.or(steps.instance.restorable).orValue(timestamp(0))
-  pending: steps.cluster.pending.or(steps.instance.pending).orValue(false)
+  restorable: vars.restorable
+  pending: vars.pending
+  risks: >-                               # in the words of "despite"
+    (steps.lag.millis.orValue(0) < 0 ? ["unknown-lag"] : []) + (vars.restorable > now - duration("1h") ? [] : ["no-backup"])
+    + (vars.pending ? ["pending-change"] : [])
   host: steps.cluster.host.or(steps.instance.host).orValue("")
   port: steps.cluster.port.or(steps.instance.port).orValue(0)

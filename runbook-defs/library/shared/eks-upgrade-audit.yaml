@@ -77,6 +77,7 @@ steps:
 outputs:
   addons: vars.addons
   groups: vars.behind.filter(g, g.steps.group.hasImage.orValue(false)).map(g, g.item)
+  allGroups: steps.groupNames.nodegroups
   groupsByHand: vars.behind.filter(g, !g.steps.group.hasImage.orValue(false)).map(g, g.item)
   insightErrors: steps.insights.errors
   warnings: steps.insights.warnings

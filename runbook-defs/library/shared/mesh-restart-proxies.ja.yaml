@@ -10,3 +10,4 @@ finding.message: >-
 restart.gate: プロキシに設定を読み直させるため、${vars.workload} を再起動しますか？
 restart.undo: 再起動は取り消せません。
 restart.title: Pod とプロキシを再起動
+proof.title: Pod 1 個とそのプロキシのログを保全

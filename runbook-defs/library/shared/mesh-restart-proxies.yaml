@@ -14,6 +14,11 @@ steps:
       message: >-
         ${vars.workload} has ${steps.app.available} of ${steps.app.desired} pods available. It would restart them.
         Look at istioctl proxy-status or linkerd check --proxy.
+  - id: proof
+    title: Save the logs of one pod and its proxy as evidence
+    when: steps.app.fault.pod != ""
+    run: workload-evidence
+    with: { namespace: "${params.namespace}", pod: "${steps.app.fault.pod}" }
   - id: restart
     title: Restart the pods and their proxies
     gate: Restart ${vars.workload}, so that its proxies load their configuration again?

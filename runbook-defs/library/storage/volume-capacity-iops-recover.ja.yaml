@@ -39,3 +39,4 @@ grow.title: スナップショットを取得してボリュームを拡張
 unchecked.message: >-
   ${params.volume} は ${vars.newGi}Gi になりましたが、空き容量は未確認です。df で確認してください。サイズをマニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
+before.evidence: 変更前の PVC

@@ -62,7 +62,7 @@ cases:
 
   - name: somebody makes room while people think
     answers:
-      used: [{ found: true, value: 97 }, { found: true, value: 40 }]
+      volume-still-full/latest/used: [{ found: true, value: 97 }, { found: true, value: 40 }]
     people:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
@@ -122,3 +122,25 @@ cases:
     params: { need: speed }
     answers: { speed/disk: { volumes: [{ volumeType: gp2, size: 100, iops: 300 }] } }
     expect: { outcome: refused, message: Convert it to gp3, ran: [] }
+
+  - name: a claim that is being resized is not grown again
+    answers: { claim: { namespace: shop, name: data, capacityBytes: 1073741824, requestedBytes: 2147483648 } }
+    expect: { outcome: refused, ran: [], message: "being resized already" }
+
+  - name: no volume grows beyond 16 TiB
+    answers: { claim: { namespace: shop, name: data, storageClass: gp3, capacityBytes: 13194139533312 } }
+    expect: { outcome: refused, ran: [], message: "18432Gi is more" }
+
+  - name: a volume of another driver is left to a person
+    answers: { volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: nfs }] } }
+    expect: { outcome: refused, ran: [], message: "no volume of the EBS CSI driver" }
+
+  - name: an alarm of EBS asks for speed
+    alert: { source: cloudwatch, name: slow, account: "111122223333",
+             labels: { namespace: AWS/EBS, metric: VolumeQueueLength, VolumeId: vol-01234567 } }
+    expect: { starts: { start: propose, params: { volume: vol-01234567, need: speed } } }
+
+  - name: an alarm of EFS asks for speed
+    alert: { source: cloudwatch, name: credits, account: "111122223333",
+             labels: { namespace: AWS/EFS, metric: BurstCreditBalance, FileSystemId: fs-01234567 } }
+    expect: { starts: { start: propose, params: { volume: fs-01234567, need: speed } } }

@@ -47,6 +47,11 @@ steps:
   - id: supported
     assert: steps.disk.id.startsWith("vol-") || steps.disk.id.startsWith("fs-") && params.need == "speed"
     message: ${params.volume} is no volume of the EBS CSI driver ("${steps.disk.id}"). Make room on it by hand.
+  - id: before
+    action: kubernetes.get
+    with: { kind: PersistentVolumeClaim, namespace: "${steps.disk.claim.namespace}", name: "${steps.disk.claim.name}" }
+    evidence: The claim before any change
+    on-failure: continue                  # an installation may have no store for evidence
   - lock: volume/${steps.disk.id}
     choose:
       - when: steps.disk.id.startsWith("fs-")

@@ -19,8 +19,7 @@ given:
     groupNames: { nodegroups: [workers, gpu] }
     audit/groups.0/group: { nodegroup: { version: "1.33", amiType: AL2023_x86_64_STANDARD } }
     audit/groups.1/group: { nodegroup: { version: "1.33", amiType: CUSTOM } }
-    nodes-mostly-ready: { holds: true }
-    no-production-fire: { holds: true }
+    no-production-fire/critical: {}
 cases:
   - name: diagnose lists only what needs an update and changes nothing
     mode: diagnose
@@ -60,11 +59,18 @@ cases:
         Removed APIs, subnet-1 (availableIpAddressCount < 5), kubelet v1.30.1,
         PodDisruptionBudget shop/db (disruptionsAllowed = 0), coredns v1.12.9
   - name: nodes that are down stop it
-    answers: { nodes-mostly-ready: { holds: false }, addonNames: {}, groupNames: {} }
+    answers: { nodes-mostly-ready/nodes: { items: [ {}, {}, { ready: true } ] }, addonNames: {}, groupNames: {} }
     people:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: controlPlane, by: taro, choose: abort, after: 1m, reason: nodes first }
+    expect: { outcome: aborted, ran: [] }
+  - name: a critical alert stops it
+    answers: { no-production-fire/critical: { alerts: [ { name: CheckoutDown } ] }, addonNames: {}, groupNames: {} }
+    people:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: controlPlane, by: taro, choose: abort, after: 1m, reason: the incident first }
     expect: { outcome: aborted, ran: [] }
   - name: an incident in the middle stops it, and nothing is downgraded
     answers: { no-production-fire: [ { holds: true }, { holds: false } ] }
@@ -83,6 +89,23 @@ cases:
       - { at: soak, by: taro, choose: abort, after: 1m, reason: api is down }
     expect: { outcome: aborted, ran: [controlPlane] }
   - name: somebody else upgrades while people think
-    answers: { eks-behind: [ { holds: true }, { holds: false } ], addonNames: {}, groupNames: {} }
+    answers:
+      eks-behind/cluster: [ { cluster: { version: "1.33" } }, { cluster: { version: "1.34" } } ]
+      eks-behind/nodes: { items: [ { kubeletMinor: 34 } ] }
+      addonNames: {}
+      groupNames: {}
     people: [ { at: controlPlane, by: hanako, approve: true }, { at: controlPlane, by: taro, approve: true } ]
-    expect: { outcome: no-action, ran: [] }
+    expect: { outcome: no-action, message: have 1.34 already, ran: [] }
+  - name: a misspelled node group is not passed over
+    params: { nodegroups: [wrokers] }
+    expect: { outcome: refused, ran: [], message: "workers, gpu" }
+  - name: nothing is upgraded without a backup
+    params: { backup: "" }
+    expect: { outcome: refused, ran: [], message: "that you made" }
+  - name: a mismatch of versions is diagnosed
+    alert: { name: KubeVersionMismatch, labels: { cluster: prod-a } }
+    expect: { starts: { target: prod-a, start: diagnose } }
+  - name: the end of support is diagnosed for the cluster that AWS names
+    alert: { source: health, name: AWS_EKS_PLANNED_LIFECYCLE_EVENT,
+             labels: { entity: "arn:aws:eks:eu-west-1:111122223333:cluster/shop" } }
+    expect: { starts: { target: "arn:aws:eks:eu-west-1:111122223333:cluster/shop", start: diagnose } }

@@ -48,8 +48,11 @@ preflight:
       names: result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.namespace + "/" + d.name)
 
 decide:
+  - id: named
+    assert: params.nodegroups.orValue([]).all(g, g in steps.audit.allGroups)
+    message: '"nodegroups" may name only these managed node groups: ${steps.audit.allGroups.join(", ")}.'
   - set:
-      groups: params.nodegroups.orValue(steps.audit.groups).filter(g, g in steps.audit.groups)
+      groups: distinct(params.nodegroups.orValue(steps.audit.groups)).filter(g, g in steps.audit.groups)
       addons: steps.audit.addons.map(a, a.name + " " + a.to).join(", ")
       down: >-
         chunks(steps.before.names, [10])[?0].orValue([]).join(", ")

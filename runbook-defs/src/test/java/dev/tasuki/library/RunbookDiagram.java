@@ -68,7 +68,7 @@ final class RunbookDiagram {
   private List<Arrow> tree(List<PlannedStep> tree, List<Arrow> from) {
     PlannedStep step = tree.getFirst();
     String name = RunbookPage.name(step);
-    List<Arrow> open = step.when().isPresent() ? labelled(from, "in some cases") : from;
+    List<Arrow> open = step.when().map(when -> labelled(from, condition(when))).orElse(from);
     if (step.gate().isPresent()) {
       open = labelled(node("{{%s}}", step.gate().get(), open), "approved");
     }
@@ -88,6 +88,17 @@ final class RunbookDiagram {
     };
   }
 
+  /** As it is written, without what only says where a value comes from. */
+  private static String condition(String when) {
+    return "if "
+        + when.strip()
+            .replace("run.mode == \"diagnose\"", "diagnosing")
+            .replaceAll("\\b(steps|vars|params)\\.", "")
+            .replace("&&", "and")
+            .replace("||", "or")
+            .replaceAll("!(?!=)", "not ");
+  }
+
   private List<Arrow> choice(List<PlannedStep> tree, List<Arrow> fork) {
     List<Arrow> open = new ArrayList<>();
     List<PlannedStep> otherwise = List.of();
@@ -95,7 +106,10 @@ final class RunbookDiagram {
     for (List<PlannedStep> branch : trees(inside(tree))) {
       switch (branch.getFirst().kind()) {
         case CASE ->
-            open.addAll(draw(inside(branch), labelled(fork, RunbookPage.name(branch.getFirst()))));
+            open.addAll(
+                draw(
+                    inside(branch),
+                    labelled(fork, condition(branch.getFirst().words().getFirst()))));
         case OTHERWISE -> otherwise = inside(branch);
         default -> lastly = branch;
       }
@@ -118,16 +132,24 @@ final class RunbookDiagram {
 
   private List<Arrow> node(String shape, String words, List<Arrow> from) {
     String id = "n" + nodes++;
-    text.append("  ").append(id).append(shape.replace("%s", quoted(words))).append('\n');
+    text.append("  ").append(id).append(shape.replace("%s", quoted(words, 90))).append('\n');
     for (Arrow arrow : from) {
-      String label = arrow.label().isEmpty() ? "" : "|" + quoted(arrow.label()) + "|";
+      String label = arrow.label().isEmpty() ? "" : "|" + quoted(arrow.label(), 130) + "|";
       text.append("  %s -->%s %s\n".formatted(arrow.from(), label, id));
     }
     return List.of(new Arrow(id, ""));
   }
 
-  private static String quoted(String words) {
-    String line = words.replaceAll("\\s+", " ").replaceFirst("^(.{40,90}) .{15,}$", "$1 …");
-    return '"' + line.replaceAll("[\"`]", "'").replace("<", "#lt;").replace(">", "#gt;") + '"';
+  private static String quoted(String words, int longest) {
+    String line =
+        words
+            .replaceAll("\\s+", " ")
+            .replaceFirst("^(?=.{%1$d})(.{40,%1$d}) .{15,}$".formatted(longest), "$1 …");
+    return '"'
+        + line.replaceAll("[\"`]", "'")
+            .replace("<", "#lt;")
+            .replace(">", "#gt;")
+            .replace("|", "#124;")
+        + '"';
   }
 }

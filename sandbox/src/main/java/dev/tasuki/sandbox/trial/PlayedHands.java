@@ -189,12 +189,34 @@ final class PlayedHands implements DynamicActivity {
         instanceof Map<?, ?> fields) {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
+    if (facts.name().equals("kubernetes.list")
+        && constants.getOrDefault("apiVersion", "").isEmpty()) {
+      output.computeIfPresent("items", (_, items) -> withAskedLabels(items, call));
+    }
     boolean changes = facts.risk().changes();
     ledger.did(path, changes, call.input());
     return kept(
         new ActionAnswer(output, changes && !Boolean.FALSE.equals(output.get(CHANGED))),
         call,
         facts);
+  }
+
+  /** The real list shows only the labels that {@code labelKeys} names. */
+  private static List<?> withAskedLabels(Object items, ActionCall call) {
+    List<?> asked = (List<?>) call.input().getOrDefault("labelKeys", List.of());
+    return ((List<?>) items)
+        .stream()
+            .map(
+                item -> {
+                  Map<Object, Object> shown = new TreeMap<>((Map<?, ?>) item);
+                  if (shown.get("labels") instanceof Map<?, ?> labels) {
+                    Map<Object, Object> named = new TreeMap<>(labels);
+                    named.keySet().retainAll(asked);
+                    shown.put("labels", named);
+                  }
+                  return shown;
+                })
+            .toList();
   }
 
   /** As the real hands reduce what they were answered; the run itself asks for the evidence. */

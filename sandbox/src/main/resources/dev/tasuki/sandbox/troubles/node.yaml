@@ -1,16 +1,22 @@
 runbook: node-replace
 story:
-  en: A node of an Auto Scaling group is NotReady and does not recover.
-  ja: Auto Scaling グループのノードが NotReady になり、復旧しません。
+  en: A node of a managed node group is NotReady and does not recover.
+  ja: マネージドノードグループのノードが NotReady になり、復旧しません。
 watch:
   pods: /api/v1/namespaces/shop/pods?labelSelector=app%3Dweb
   nodes: /api/v1/nodes
 arrange:
-  - set: { node: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items) }
+  - set: { node: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items),
+           old: "vars.nodes.items.map(n, n.metadata.name)" }
   - patch: /api/v1/nodes/${vars.node}
-    with: { metadata: { annotations: { tasuki.dev/ill: "true" } } }
+    with: { metadata: { annotations: { tasuki.dev/ill: "true" }, labels: { eks.amazonaws.com/nodegroup: web } } }
   - patch: /api/v1/nodes/${vars.node}/status
     with: { status: { conditions: [{ type: Ready, status: "False", reason: KubeletNotReady, lastTransitionTime: "${now}" }] } }
+controllers:                              # EKS labels the new node
+  - each: /api/v1/nodes?labelSelector=%21eks.amazonaws.com/nodegroup
+    when: "!(vars.it.metadata.name in vars.old)"
+    patch: { metadata: { labels: { eks.amazonaws.com/nodegroup: web } } }
+    then: [{ set: { new: vars.it.metadata.name } }]
 alert:
   name: KubeNodeNotReady
   labels: { node: "${vars.node}", severity: warning }
@@ -19,3 +25,5 @@ kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
 mended:
   - vars.nodes.items.all(n, n.metadata.name != vars.node) && size(vars.nodes.items) == vars.count
   - vars.pods.items.all(p, p.status.phase == "Running" && p.spec.nodeName != vars.node)
+afterwards:
+  - { patch: "/api/v1/nodes/${vars.new}", with: { metadata: { labels: { eks.amazonaws.com/nodegroup: null } } } }

@@ -1,0 +1,33 @@
+block: identity-finding
+title: Say what an identity did and how it would be contained, and end the run
+parameters:
+  arn: { type: string, description: Of the user or role }
+  key: { type: string, description: The id of the stolen access key; may be empty }
+  denyAll: { type: bool, description: It would be denied everything }
+  addresses: { type: string, max: 4000, description: From where it was used }
+  changes: { type: string, max: 4000, description: What it changed }
+  unread: { type: string, description: Regions whose calls were not all read }
+steps:
+  - id: everything
+    when: params.denyAll
+    finish:
+      outcome: done
+      message: >-
+        In seven days ${params.arn} ${params.key} was used from [${params.addresses}] for [${params.changes}].
+        It would deactivate the key if a lasting one is named, and deny the identity everything, since other
+        credentials may be in use. Look at which addresses are yours, since those systems stop too.
+        Regions not fully read: [${params.unread}].
+  - id: sessions
+    when: params.arn.contains(":role/")
+    finish:
+      outcome: done
+      message: >-
+        In seven days ${params.arn} ${params.key} was used from [${params.addresses}] for [${params.changes}].
+        It would revoke all sessions of the role. Look at which pods and instances use it, since they fail until they
+        get new credentials. Regions not fully read: [${params.unread}].
+  - id: keyOnly
+    finish:
+      outcome: done
+      message: >-
+        In seven days the key ${params.key} of ${params.arn} was used from [${params.addresses}] for [${params.changes}].
+        It would deactivate only that key. Look at which addresses are yours, since those systems stop too.
