@@ -1,5 +1,6 @@
 package dev.tasuki.activity;
 
+import dev.tasuki.installation.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -55,11 +56,7 @@ public final class Doorman implements AutoCloseable {
 
   /** A URL at which nothing listens. */
   public static String nobody() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "http://127.0.0.1:" + socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return "http://127.0.0.1:" + Ports.free();
   }
 
   /** Without a slash at the end. */

@@ -2,6 +2,7 @@ package dev.tasuki.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.installation.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -36,10 +37,8 @@ public final class RawServer implements AutoCloseable {
   }
 
   /** The port of a server that has just stopped. */
-  public static int away() throws IOException {
-    try (ServerSocket stopped = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return stopped.getLocalPort();
-    }
+  public static int away() {
+    return Ports.free();
   }
 
   public int port() {

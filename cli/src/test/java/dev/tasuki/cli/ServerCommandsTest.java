@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.api.ApiProblem;
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.api.RunSummary.WaitsFor;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.run.RunState;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,10 +32,7 @@ class ServerCommandsTest {
 
   @Test
   void aStarterThatIsNotThereIsThreeAndOneClearLine() throws IOException {
-    String nowhere;
-    try (ServerSocket free = new ServerSocket(0)) {
-      nowhere = "http://127.0.0.1:" + free.getLocalPort();
-    }
+    String nowhere = "http://127.0.0.1:" + Ports.free();
     CommandRun run = starter.run("runs", "--server", nowhere);
     assertThat(run.code).isEqualTo(3);
     assertThat(run.err).startsWith("tasuki: TSK502: the starter does not answer at " + nowhere);

@@ -1,6 +1,6 @@
 /**
- * Where the programs of Tasuki are on this machine, which release they are, and how each is started
- * as a JVM of its own.
+ * Where the programs of Tasuki are on this machine, which release they are, how each is started as
+ * a JVM of its own, and which ports are free for them.
  *
  * <p>Enter by {@link dev.tasuki.installation.Installation}. No application's class comes in here:
  * they are named, not loaded.

@@ -3,9 +3,9 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.sandbox.slack.SlackUser;
 import dev.tasuki.signature.SigningKeys;

@@ -2,9 +2,9 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.net.URI;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunView;
 import dev.tasuki.workflow.RunOperations;
@@ -157,8 +158,7 @@ final class AlertsTest {
 
   @Test
   void withTemporalDownTheSenderIsToldToComeBack() {
-    TasukiConfiguration lonely =
-        StarterFixture.configuration("127.0.0.1:" + StarterFixture.freePort());
+    TasukiConfiguration lonely = StarterFixture.configuration("127.0.0.1:" + Ports.free());
     try (StarterServer server = StarterFixture.start(lonely)) {
       assertThat(server.port()).isEqualTo(lonely.starter().port());
       HttpResponse<String> answer =

@@ -13,6 +13,7 @@ import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
 import dev.tasuki.memory.MemoryWorkflow;
 import dev.tasuki.memory.Remembering;
@@ -40,9 +41,6 @@ import io.temporal.testserver.TestServer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -124,15 +122,15 @@ final class StarterFixture implements AutoCloseable {
   }
 
   static StarterFixture withWorker(Storms storms) {
-    return new StarterFixture(freePort(), true, storms, new NodeReplace());
+    return new StarterFixture(Ports.free(), true, storms, new NodeReplace());
   }
 
   static StarterFixture withRunbooks(Runbooks runbooks) {
-    return new StarterFixture(freePort(), true, STORMS, runbooks);
+    return new StarterFixture(Ports.free(), true, STORMS, runbooks);
   }
 
   static StarterFixture withoutWorker() {
-    return new StarterFixture(freePort(), false, STORMS, new NodeReplace());
+    return new StarterFixture(Ports.free(), false, STORMS, new NodeReplace());
   }
 
   static StarterServer start(TasukiConfiguration configuration) {
@@ -258,14 +256,6 @@ final class StarterFixture implements AutoCloseable {
     return Json.read(response.body(), JsonNode.class);
   }
 
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   static TasukiConfiguration configuration(String temporalAddress) {
     return configuration(temporalAddress, STORMS, Optional.empty());
   }
@@ -329,8 +319,8 @@ final class StarterFixture implements AutoCloseable {
         "http://127.0.0.1:1",
         alerts,
         new TasukiConfiguration.Management(
-            "127.0.0.1", freePort(), List.of("default"), Optional.empty(), 10),
-        new TasukiConfiguration.Listen("127.0.0.1", freePort(), freePort()),
+            "127.0.0.1", Ports.free(), List.of("default"), Optional.empty(), 10),
+        new TasukiConfiguration.Listen("127.0.0.1", Ports.free(), Ports.free()),
         Optional.empty(),
         keys(),
         Optional.empty(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.signature.Verifier;
@@ -67,7 +68,7 @@ class WorkerApplicationTest {
   @Test
   @Timeout(60)
   void whereTemporalIsAwayItLivesIsNotReadyAndGoesOnTrying() throws Exception {
-    int port = freePort();
+    int port = Ports.free();
     try (ApplicationContext worker =
         WorkerApplication.start(configuration(port), Secrets.of(Map.of()), VERIFIER, err)
             .orElseThrow()) {
@@ -98,14 +99,8 @@ class WorkerApplicationTest {
             worker: { management-port: %d }
             evidence: { folder: tasuki.yml }
             """
-                .formatted(freePort(), managementPort));
+                .formatted(Ports.free(), managementPort));
     return ConfigurationReader.read(file, NOTHING).configuration().orElseThrow();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return free.getLocalPort();
-    }
   }
 
   private static HttpResponse<String> get(int port, String path)

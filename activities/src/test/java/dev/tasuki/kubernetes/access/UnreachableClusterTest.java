@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activity.NetworkFailures;
 import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.installation.Ports;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,11 +25,7 @@ class UnreachableClusterTest {
 
   @Test
   void whereNothingListensNothingWasSent() throws IOException {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    Throwable refused = readOf(port);
+    Throwable refused = readOf(Ports.free());
 
     assertThat(new KubernetesFailures().read(refused)).isEmpty();
     assertThat(new NetworkFailures().read(refused)).containsInstanceOf(TargetFailure.Unsent.class);

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.installation.Installation;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.ToolsCache;

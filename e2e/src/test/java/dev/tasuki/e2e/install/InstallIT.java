@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.installation.Release;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
+import dev.tasuki.installation.Ports;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -11,7 +12,6 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.signature.SigningKeys;

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.upgrade;
 
 import dev.tasuki.installation.Installation;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.DemoPerson;
@@ -8,7 +9,6 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.process.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

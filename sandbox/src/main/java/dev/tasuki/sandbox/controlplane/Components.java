@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.controlplane;
 
+import dev.tasuki.installation.Ports;
 import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;

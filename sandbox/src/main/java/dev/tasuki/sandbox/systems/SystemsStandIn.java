@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.systems;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Barriers;
 import dev.tasuki.sandbox.standin.EffectLog;

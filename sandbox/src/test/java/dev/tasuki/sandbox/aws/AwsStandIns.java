@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.aws;
 
 import com.google.common.base.Suppliers;
+import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.process.MotoServer;
-import dev.tasuki.sandbox.process.Ports;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.net.URI;

@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.installation.Ports;
 import dev.tasuki.run.RunAttribute;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.workflow.NamespaceAttributes;

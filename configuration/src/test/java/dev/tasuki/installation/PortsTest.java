@@ -1,4 +1,4 @@
-package dev.tasuki.sandbox.process;
+package dev.tasuki.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -1,4 +1,4 @@
-package dev.tasuki.sandbox.process;
+package dev.tasuki.installation;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
