@@ -38,6 +38,7 @@ final class ArchitectureTest {
     "dev.tasuki.format..",
     "dev.tasuki.given..",
     "dev.tasuki.iam..",
+    "dev.tasuki.incident..",
     "dev.tasuki.installation..",
     "dev.tasuki.journal",
     "dev.tasuki.journal.bundle",
