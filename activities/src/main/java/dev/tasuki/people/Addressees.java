@@ -7,8 +7,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import java.time.InstantSource;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -49,9 +47,7 @@ public record Addressees(People people, Locale language, InstantSource clock) {
     if (!people.groups().containsKey(group)) {
       throw unknown(name);
     }
-    LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-    return people.members().values().stream()
-        .filter(member -> people.groupsOf(member.name(), today).contains(group));
+    return people.membersOf(group, clock.instant()).stream().map(this::person);
   }
 
   private static RunbookException unknown(String name) {

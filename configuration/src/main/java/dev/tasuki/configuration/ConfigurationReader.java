@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.Management;
+import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.Place;
@@ -18,6 +19,7 @@ import dev.tasuki.yaml.YamlNode.Mapping;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import dev.tasuki.yaml.YamlReader;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -104,6 +106,8 @@ public final class ConfigurationReader {
     SortedMap<String, Cluster> clusters = targets.clusters(in, accounts);
     environments.check(in.yaml().problems());
     Keys keys = in.section("keys", KeysReader::keys);
+    ZoneId zone = in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC);
+    People people = in.section("people", section -> PeopleReader.people(section, zone));
     TasukiConfiguration read =
         new TasukiConfiguration(
             in.section("temporal", ConfigurationReader::temporal),
@@ -113,7 +117,7 @@ public final class ConfigurationReader {
                 .filter(_ -> in.has("shipped")),
             clusters,
             accounts,
-            in.section("people", PeopleReader::people),
+            people,
             in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
             in.optional("slack", ChannelsReader::slack),
             in.section("pager", pager -> pager.value("api", ValueForms::baseUrl)).orElse(PAGER_API),
@@ -124,7 +128,7 @@ public final class ConfigurationReader {
             keys,
             in.optional("journal", journal -> JournalSettingsReader.journal(journal, keys, digest)),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
-            in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC),
+            zone,
             bundled
                 ? in.section("runbooks", runbooks -> runbooks.required("bundle", ValueForms::path))
                 : Optional.empty(),
@@ -134,7 +138,8 @@ public final class ConfigurationReader {
             in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
             SystemsReader.systems(in),
-            in.section("probes", ProbesReader::probes));
+            in.section("probes", ProbesReader::probes),
+            IncidentsReader.incidents(in, people, targets.forDrills()));
 
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
       in.refuse(

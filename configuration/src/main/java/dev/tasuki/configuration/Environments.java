@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * rules are the strictest.
  */
 final class Environments {
-  private static final String PRODUCTION = "production";
+  static final String PRODUCTION = "production";
   private static final List<String> USUAL = List.of(PRODUCTION, "staging", "development", "test");
   private static final String LISTS = "environments";
 

@@ -54,7 +54,7 @@ final class FreezesReader {
         in.required("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC));
   }
 
-  private static Optional<DayOfWeek> day(Scalar value, Binder in) {
+  static Optional<DayOfWeek> day(Scalar value, Binder in) {
     return DAYS.contains(value.text())
         ? Optional.of(DayOfWeek.of(DAYS.indexOf(value.text()) + 1))
         : in.isNo(value, "day", "known days: " + String.join(", ", DAYS));

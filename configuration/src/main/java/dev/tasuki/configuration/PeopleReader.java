@@ -12,10 +12,12 @@ import dev.tasuki.yaml.YamlNode.Entry;
 import dev.tasuki.yaml.YamlNode.Nothing;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads {@code people}: members with their identities, and groups. */
 final class PeopleReader {
@@ -33,7 +35,7 @@ final class PeopleReader {
   private static final ValueForm<String> SLACK_GROUP =
       ValueForm.matching(
           "S[A-Z0-9]{2,20}", "Slack user group id", "write the id, such as S0123ABCD");
-  private static final ValueForm<LocalDate> DATE =
+  static final ValueForm<LocalDate> DATE =
       ValueForm.time(LocalDate::parse, "date", "write one such as 2027-03-31");
 
   private final Binder people;
@@ -42,13 +44,21 @@ final class PeopleReader {
     this.people = people;
   }
 
-  static People people(Binder in) {
+  static People people(Binder in, ZoneId zone) {
     in.declare("members", Kind.MEMBER);
     in.declare("groups", Kind.GROUP);
     PeopleReader reader = new PeopleReader(in);
     SortedMap<String, Member> members = in.entries("members", reader::member);
     SortedMap<String, Group> groups = in.entries("groups", reader::group);
-    return new People(members, groups, in.entries("roles", role -> reader.role(role, groups)));
+    SortedMap<String, DutyRota> duty = new TreeMap<>();
+    in.named("duty", "a rota", "the rota ", (name, rota) -> DutyReader.rota(name, rota, zone))
+        .forEach(
+            (name, read) -> {
+              duty.put(name, read.rota());
+              read.groups().forEach(group -> groups.put(group.name(), group));
+            });
+    return new People(
+        members, groups, in.entries("roles", role -> reader.role(role, groups)), duty);
   }
 
   /** The group that people of a role are in here. */

@@ -8,6 +8,8 @@ import dev.tasuki.yaml.YamlNode.Entry;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Reads {@code clusters} and {@code accounts}. */
 final class TargetsReader {
@@ -17,6 +19,7 @@ final class TargetsReader {
       ValueForm.matching("\\d{12}", "account id", "write its twelve digits, in quotes");
 
   private final Environments environments;
+  private final SortedSet<String> forDrills = new TreeSet<>();
 
   TargetsReader(Environments environments) {
     this.environments = environments;
@@ -31,7 +34,7 @@ final class TargetsReader {
     Account account =
         new Account(
             name,
-            environments.read(in.yaml()),
+            environment(name, in),
             in.required("id", ACCOUNT_ID).orElse(""),
             in.value("owner", Kind.GROUP).orElse(""),
             in.requiredValues("regions", ValueForms.REGION),
@@ -79,7 +82,7 @@ final class TargetsReader {
     ClusterAccess access = AccessReader.reading(name, in, region);
     return new Cluster(
         name,
-        environments.read(in.yaml()),
+        environment(name, in),
         account,
         region,
         in.value("owner", Kind.GROUP).orElse(""),
@@ -88,6 +91,25 @@ final class TargetsReader {
         pool(in),
         in.values("may-change", TargetsReader::guarded),
         in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login())));
+  }
+
+  /** Those that were read so far and are marked for drills. */
+  SortedSet<String> forDrills() {
+    return forDrills;
+  }
+
+  private String environment(String name, Binder in) {
+    String environment = environments.read(in.yaml());
+    if (in.yaml().bool("drills").orElse(false)) {
+      if (environment.equals(Environments.PRODUCTION)) {
+        in.refuse(
+            "drills",
+            "%s is in production, and is marked for drills".formatted(name),
+            "drills break things; mark a cluster or account of another environment");
+      }
+      forDrills.add(name);
+    }
+    return environment;
   }
 
   private static Optional<Guarded> guarded(Scalar value, Binder in) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +58,8 @@ public record TasukiConfiguration(
     Optional<ReadinessSettings> readiness,
     PodWork pods,
     NamedSystems systems,
-    ProbeSettings probes) {
+    ProbeSettings probes,
+    IncidentSettings incidents) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     clusters = sorted(clusters);
@@ -147,28 +149,29 @@ public record TasukiConfiguration(
    * @param members by name, in lower case
    * @param groups by name with {@code @}
    * @param roles a group that runbooks name → the one that it is here
+   * @param duty rotas by name. Their groups are among {@code groups}, with everybody who is on duty
+   *     at some time as members; {@link #membersOf} says who is in one now
    */
   public record People(
       SortedMap<String, Member> members,
       SortedMap<String, Group> groups,
-      SortedMap<String, String> roles) {
+      SortedMap<String, String> roles,
+      SortedMap<String, DutyRota> duty) {
     public People {
       members = sorted(members);
       groups = sorted(groups);
       roles = sorted(roles);
+      duty = sorted(duty);
     }
 
     /** People of whom runbooks know the groups. */
     public People(SortedMap<String, Member> members, SortedMap<String, Group> groups) {
-      this(members, groups, new TreeMap<>());
+      this(members, groups, new TreeMap<>(), new TreeMap<>());
     }
 
-    /**
-     * The groups of a member, and of those whom that member stands in for; sorted.
-     *
-     * @param today in UTC
-     */
-    public List<String> groupsOf(String member, LocalDate today) {
+    /** The groups of a member, and of those whom that member stands in for; sorted. */
+    public List<String> groupsOf(String member, Instant now) {
+      LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
       List<String> who =
           Stream.concat(
                   Stream.of(member),
@@ -177,9 +180,27 @@ public record TasukiConfiguration(
                       .map(Member::name))
               .toList();
       return groups.values().stream()
-          .filter(group -> group.members().stream().anyMatch(who::contains))
+          .filter(group -> listedIn(group, now).stream().anyMatch(who::contains))
           .map(Group::name)
           .toList();
+    }
+
+    /** Who is in a group at this moment, with those who stand in for them; sorted. */
+    public List<String> membersOf(String group, Instant now) {
+      return members.keySet().stream().filter(one -> groupsOf(one, now).contains(group)).toList();
+    }
+
+    /** The same without those who stand in. */
+    public List<String> listedIn(Group group, Instant now) {
+      for (DutyRota rota : duty.values()) {
+        if (group.name().equals(rota.group())) {
+          return rota.onDuty(now);
+        }
+        if (group.name().equals(rota.backupGroup())) {
+          return rota.backup(now);
+        }
+      }
+      return group.members();
     }
 
     private static boolean stoodInBy(Member away, String member, LocalDate today) {

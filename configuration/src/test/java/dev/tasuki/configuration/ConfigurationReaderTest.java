@@ -19,7 +19,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -78,7 +78,7 @@ class ConfigurationReaderTest {
                           Optional.of("prod-a-changes")));
               assertThat(cluster.owner()).isEqualTo("@platform-sre");
             });
-    assertThat(read.people().groupsOf("ben", LocalDate.of(2026, 11, 28)))
+    assertThat(read.people().groupsOf("ben", Instant.parse("2026-11-28T00:00:00Z")))
         .containsExactly("@platform-sre");
     assertThat(read.people().groups().values())
         .extracting(Group::escalatesTo)
@@ -200,10 +200,12 @@ class ConfigurationReaderTest {
                     ben: {}
                   groups: { "@dba": [aiko], "@sre": [ben] }
                 """);
-    assertThat(read.people().groupsOf("ben", LocalDate.of(2026, 12, 4)))
+    assertThat(read.people().groupsOf("ben", Instant.parse("2026-12-04T00:00:00Z")))
         .containsExactly("@dba", "@sre");
-    assertThat(read.people().groupsOf("ben", LocalDate.of(2026, 12, 5))).containsExactly("@sre");
-    assertThat(read.people().groupsOf("aiko", LocalDate.of(2026, 12, 4))).containsExactly("@dba");
+    assertThat(read.people().groupsOf("ben", Instant.parse("2026-12-05T00:00:00Z")))
+        .containsExactly("@sre");
+    assertThat(read.people().groupsOf("aiko", Instant.parse("2026-12-04T00:00:00Z")))
+        .containsExactly("@dba");
   }
 
   @Test

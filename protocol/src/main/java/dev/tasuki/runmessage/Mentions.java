@@ -95,12 +95,12 @@ public final class Mentions {
 
   private boolean in(Member member, Collection<String> groups) {
     return groups.contains(member.name())
-        || people.groupsOf(member.name(), today()).stream().anyMatch(groups::contains);
+        || people.groupsOf(member.name(), clock.instant()).stream().anyMatch(groups::contains);
   }
 
   private boolean may(Member member, RunView view) {
     return allowances.may(
-        new Person(member.name(), people.groupsOf(member.name(), today())),
+        new Person(member.name(), people.groupsOf(member.name(), clock.instant())),
         Verb.COMMAND,
         view.runbook(),
         view.target().environment());

@@ -129,7 +129,7 @@ public sealed interface ParameterReading {
       case URL -> "https?://\\S+";
       case CLUSTER, ACCOUNT -> "[a-zA-Z0-9][-a-zA-Z0-9._]*";
       case PERSON -> "[a-z0-9][-a-z0-9._]*";
-      case GROUP -> "@[a-z0-9][-a-z0-9]*";
+      case GROUP -> "@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)";
       case RUNBOOK -> "[a-z][-a-z0-9]*";
       case SECRET -> "secret:[^/\\s]+/\\S+";
       case ATTACHMENT -> "\\S+";

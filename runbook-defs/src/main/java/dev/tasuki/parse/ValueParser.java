@@ -59,7 +59,7 @@ final class ValueParser {
   }
 
   static void checkGroup(FileContext file, Scalar group, String what) {
-    if (!group.text().matches("@[a-z0-9][-a-z0-9]*")) {
+    if (!group.text().matches("@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)")) {
       file.problems.error(
           RunbookError.NAME_INVALID,
           group.place(),

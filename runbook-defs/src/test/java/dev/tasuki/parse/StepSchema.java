@@ -163,7 +163,10 @@ final class StepSchema {
         "lock",
         schema("anyOf", List.of(text("One name."), ref("lockEverywhere"), list("Several.", one))));
     definitions.put(
-        "group", id("A group of people, in quotes: \"@platform-sre\".", "^@[a-z0-9][-a-z0-9]*$"));
+        "group",
+        id(
+            "A group of people, in quotes: \"@platform-sre\".",
+            "^@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)$"));
     definitions.put(
         "undoNone",
         object(

@@ -5,6 +5,7 @@ import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.ClusterAccess;
+import dev.tasuki.configuration.IncidentSettings;
 import dev.tasuki.configuration.Keys;
 import dev.tasuki.configuration.NamedSystems;
 import dev.tasuki.configuration.PodWork;
@@ -333,7 +334,8 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         PodWork.NONE,
         NamedSystems.NONE,
-        ProbeSettings.NONE);
+        ProbeSettings.NONE,
+        IncidentSettings.DEFAULT);
   }
 
   static Keys keys() {

@@ -34,8 +34,13 @@ public final class ProblemText {
                 "journal",
                 "settings",
                 "integrations",
+                "incidents",
                 "accounts"),
-            List.of("parts", "/dev/tasuki/message/catalogue", "/dev/tasuki/message/operations"),
+            List.of(
+                "parts",
+                "incident-parts",
+                "/dev/tasuki/message/catalogue",
+                "/dev/tasuki/message/operations"),
             KnownSentences.Semicolons.END_SENTENCES);
 
     private Japanese() {}

@@ -85,8 +85,7 @@ public final class Identities {
   }
 
   private Person person(String name) {
-    return new Person(
-        name, people.groupsOf(name, LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)));
+    return new Person(name, people.groupsOf(name, clock.instant()));
   }
 
   private record Holder(String name, Token token) {}

@@ -5,7 +5,6 @@ import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateRequest;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.definition.Gate;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
@@ -17,6 +16,7 @@ import dev.tasuki.plan.PlannedSteps;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class PlannedGates {
         .flatMap(List::stream)
         .distinct()
         .map(group -> configuration.people().groups().get(group))
-        .map(Group::members)
+        .map(group -> configuration.people().listedIn(group, Instant.now()))
         .flatMap(List::stream)
         .filter(member -> !member.equals(requester))
         .distinct()

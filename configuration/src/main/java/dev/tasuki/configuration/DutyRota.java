@@ -1,0 +1,134 @@
+package dev.tasuki.configuration;
+
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Who is on duty when. A shift begins on each of {@code days} and lasts until the next one begins,
+ * so that nights and weekends have somebody too.
+ *
+ * @param leader stands behind everybody, and has no term
+ * @param days on which a shift begins; at least one
+ */
+public record DutyRota(
+    String name,
+    String leader,
+    ZoneId zone,
+    LocalTime changesAt,
+    List<DayOfWeek> days,
+    List<Term> terms,
+    List<Swap> swaps) {
+  public DutyRota {
+    days = List.copyOf(days);
+    terms = List.copyOf(terms);
+    swaps = List.copyOf(swaps);
+  }
+
+  /**
+   * One person's time on the rota.
+   *
+   * @param until the first day that is no longer in it
+   * @param second whether this person is called only after the first
+   */
+  public record Term(
+      String who, List<DayOfWeek> days, LocalDate from, LocalDate until, boolean second) {
+    public Term {
+      days = List.copyOf(days);
+    }
+
+    boolean covers(LocalDate day) {
+      return days.contains(day.getDayOfWeek()) && !day.isBefore(from) && day.isBefore(until);
+    }
+  }
+
+  /** Somebody who is first on duty for one day, in the place of whoever has the term. */
+  public record Swap(LocalDate day, String who) {}
+
+  /** The group of who is on duty. */
+  public String group() {
+    return "@duty:" + name;
+  }
+
+  /** The group of those who stand behind. */
+  public String backupGroup() {
+    return group() + ":backup";
+  }
+
+  /** Who is first on duty; in a gap the second, and without one the leader. Never nobody. */
+  public List<String> onDuty(Instant now) {
+    LocalDate day = dayOf(now);
+    List<String> swapped = swapped(day);
+    return Stream.of(swapped, serving(shiftOf(day), false), serving(shiftOf(day), true))
+        .filter(people -> !people.isEmpty())
+        .findFirst()
+        .orElse(List.of(leader));
+  }
+
+  /** The second on duty, and the leader. */
+  public List<String> backup(Instant now) {
+    List<String> first = onDuty(now);
+    return Stream.concat(
+            serving(shiftOf(dayOf(now)), true).stream().filter(who -> !first.contains(who)),
+            Stream.of(leader))
+        .toList();
+  }
+
+  /** Everybody who is on duty at some time, sorted. */
+  List<String> everybody() {
+    return Stream.of(
+            terms.stream().map(Term::who), swaps.stream().map(Swap::who), Stream.of(leader))
+        .flatMap(Function.identity())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The first day from this one on, and before {@code until}, on which nobody is first on duty. */
+  public Optional<LocalDate> firstGap(LocalDate from, LocalDate until) {
+    return from.datesUntil(until).filter(this::isGap).findFirst();
+  }
+
+  boolean isGap(LocalDate day) {
+    return days.contains(day.getDayOfWeek())
+        && swapped(day).isEmpty()
+        && serving(day, false).isEmpty();
+  }
+
+  /** A swap of a day on which a shift begins holds for that whole shift. */
+  private List<String> swapped(LocalDate day) {
+    return Stream.of(day, shiftOf(day))
+        .flatMap(one -> swaps.stream().filter(swap -> swap.day().equals(one)))
+        .map(Swap::who)
+        .limit(1)
+        .toList();
+  }
+
+  private List<String> serving(LocalDate day, boolean second) {
+    return terms.stream()
+        .filter(term -> term.second() == second && term.covers(day))
+        .map(Term::who)
+        .distinct()
+        .toList();
+  }
+
+  private LocalDate dayOf(Instant now) {
+    LocalDateTime local = LocalDateTime.ofInstant(now, zone);
+    return local.toLocalDate().minusDays(local.toLocalTime().isBefore(changesAt) ? 1 : 0);
+  }
+
+  private LocalDate shiftOf(LocalDate day) {
+    return Stream.iterate(day, earlier -> earlier.minusDays(1))
+        .limit(DayOfWeek.values().length)
+        .filter(one -> days.contains(one.getDayOfWeek()))
+        .findFirst()
+        .orElse(day);
+  }
+}

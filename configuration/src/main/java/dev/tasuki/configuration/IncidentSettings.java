@@ -1,0 +1,54 @@
+package dev.tasuki.configuration;
+
+import dev.tasuki.incident.rule.IncidentRules;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * What {@code tasuki.yml} says about incidents and drills.
+ *
+ * @param drillTargets the clusters and accounts that are marked for drills
+ * @param drillOrganisers groups and members who may play drills and see their scenarios
+ * @param model words the summary of an incident, if somebody asks for that
+ * @param tickets the project, as a system of tickets names it, in which incidents are recorded
+ * @param pager the service, as the pager system names it; absent: the routing keys of groups
+ * @param channelPrefix what the names of incidents' channels in Slack begin with
+ */
+public record IncidentSettings(
+    IncidentRules rules,
+    SortedSet<String> drillTargets,
+    List<String> drillOrganisers,
+    Optional<SummaryModel> model,
+    Optional<String> tickets,
+    Optional<String> pager,
+    String channelPrefix) {
+  public static final IncidentSettings DEFAULT =
+      new IncidentSettings(
+          IncidentRules.DEFAULT,
+          new TreeSet<>(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          "inc");
+
+  public IncidentSettings {
+    drillTargets = Collections.unmodifiableSortedSet(new TreeSet<>(drillTargets));
+    drillOrganisers = List.copyOf(drillOrganisers);
+  }
+
+  /** Whether a drill may touch the cluster or account of this name. */
+  public boolean forDrills(String target) {
+    return drillTargets.contains(target);
+  }
+
+  /**
+   * A language model behind the chat completions API that OpenAI defined and many servers speak.
+   *
+   * @param api base URL, without slash at its end
+   */
+  public record SummaryModel(String api, String name, Optional<SecretReference> token) {}
+}
