@@ -6,7 +6,7 @@ import dev.tasuki.attempt.EvidenceRequest;
 import dev.tasuki.attempt.Keeping;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.evidence.Sealing;
+import dev.tasuki.evidence.StepEvidence;
 import dev.tasuki.json.Json;
 import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.problem.RunbookError;
@@ -22,12 +22,12 @@ final class Answers {
   /** What it may weigh where there is one: expressions read it within workflow tasks. */
   static final int STORED_ANSWER_BYTES = 4 * 1024 * 1024;
 
-  private final Sealing evidence;
+  private final StepEvidence evidence;
   private final int mostBytes;
   private final String advice;
 
   Answers(Optional<PayloadStore> store) {
-    this.evidence = new Sealing(store);
+    this.evidence = new StepEvidence(store);
     this.mostBytes = store.isPresent() ? STORED_ANSWER_BYTES : ANSWER_BYTES;
     this.advice =
         store.isPresent()

@@ -26,7 +26,7 @@ final class HandContracts {
             .toList();
     if (fitting.size() != 1) {
       throw new IllegalStateException(
-          "%d contracts have the input and output of %s; list its contract in StandardCatalogue, or override contract()"
+          "%d contracts have the input and output of %s; make its contract a public constant in the module catalogue, or override contract()"
               .formatted(fitting.size(), hand.getSimpleName()));
     }
     return fitting.getFirst();

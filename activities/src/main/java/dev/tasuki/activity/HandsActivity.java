@@ -47,7 +47,7 @@ public final class HandsActivity implements DynamicActivity {
   private final Credentials credentials;
   private final FailureMapper failures;
   private final Switches switches;
-  private final SetBack setBack;
+  private final ResetCheck resetCheck;
   private final Answers answers;
   private final Journal journal;
 
@@ -82,7 +82,7 @@ public final class HandsActivity implements DynamicActivity {
     this.credentials = credentials;
     this.switches = switches;
     this.failures = new FailureMapper(failures);
-    this.setBack = new SetBack(restoredAt);
+    this.resetCheck = new ResetCheck(restoredAt);
     this.answers = new Answers(store);
   }
 
@@ -92,7 +92,7 @@ public final class HandsActivity implements DynamicActivity {
     String name = context.getInfo().getActivityType();
     EngineActivity<?, ?> own = engine.get(name);
     if (own != null) {
-      return run(own, name, departure(context), arguments);
+      return run(own, name, offload(context), arguments);
     }
     String action = ActivityNames.actionOf(name);
     Optional<Hand<?, ?>> hand = hands.find(action);
@@ -104,9 +104,9 @@ public final class HandsActivity implements DynamicActivity {
   }
 
   private <I extends Record> Object run(
-      EngineActivity<I, ?> activity, String name, Departure departure, EncodedValues arguments) {
+      EngineActivity<I, ?> activity, String name, AnswerOffload offload, EncodedValues arguments) {
     try {
-      return departure.ready(activity.run(arguments.get(0, activity.input())));
+      return offload.ready(activity.run(arguments.get(0, activity.input())));
     } catch (RuntimeException e) {
       throw failures.map(e, new FailureMapper.Progress(name, false, false));
     }
@@ -115,7 +115,7 @@ public final class HandsActivity implements DynamicActivity {
   private <I extends Record, O> Object run(
       Hand<I, O> hand, String name, ActivityExecutionContext context, EncodedValues arguments) {
     ActionCall call = call(hand, name, arguments);
-    Departure departure = departure(context);
+    AnswerOffload offload = offload(context);
     boolean changes =
         changes(hand, call) && !ActivityNames.isLook(name) && !ActivityNames.isProbe(name);
     Proven proven = check(hand, call, name, changes, context.getInfo());
@@ -124,9 +124,9 @@ public final class HandsActivity implements DynamicActivity {
             call, proven.aside(), hand.contract().place() != TargetKind.NONE, proven.requester());
     if (changes) {
       String runId = Objects.requireNonNullElse(context.getInfo().getWorkflowRunId(), "");
-      Optional<String> open = setBack.openFor(call, runId);
+      Optional<String> open = resetCheck.openFor(call, runId);
       if (open.isPresent()) {
-        throw FailureMapper.reset(open.get(), SetBack.inWords(hand.contract().name()));
+        throw FailureMapper.reset(open.get(), ResetCheck.inWords(hand.contract().name()));
       }
       try {
         pass(change, hand.contract().facts(call.input()), false);
@@ -146,10 +146,10 @@ public final class HandsActivity implements DynamicActivity {
       try {
         I input = Inputs.decode(hand.contract(), call.input());
         if (ActivityNames.isLook(name)) {
-          return departure.ready(hand.look(input, attempt));
+          return offload.ready(hand.look(input, attempt));
         }
         if (ActivityNames.isProbe(name)) {
-          return departure.ready(
+          return offload.ready(
               answers.reduced(record.probed(hand.probe(input, attempt)), hand, call));
         }
         if (changes) {
@@ -157,9 +157,7 @@ public final class HandsActivity implements DynamicActivity {
         }
         ActionAnswer answer = act(hand, input, attempt).audited(attempt.auditIds());
         record.answered(answer);
-        return attempt.sent()
-            ? departure.readyAfterChange(answer, attempt)
-            : departure.ready(answer);
+        return attempt.sent() ? offload.readyAfterChange(answer, attempt) : offload.ready(answer);
       } catch (RuntimeException e) {
         throw record.failed(
             failures.map(
@@ -195,8 +193,8 @@ public final class HandsActivity implements DynamicActivity {
     }
   }
 
-  private static Departure departure(ActivityExecutionContext context) {
-    return new Departure(context.getWorkflowClient().getOptions().getDataConverter());
+  private static AnswerOffload offload(ActivityExecutionContext context) {
+    return new AnswerOffload(context.getWorkflowClient().getOptions().getDataConverter());
   }
 
   /**

@@ -3,13 +3,13 @@ package dev.tasuki.activity;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.EvidenceReference;
 import dev.tasuki.attempt.EvidenceRequest;
-import dev.tasuki.evidence.Sealing;
+import dev.tasuki.evidence.StepEvidence;
 import dev.tasuki.payload.PayloadStore;
 import java.util.Optional;
 
 /** Seals evidence that a hand could not seal before it answered. */
 public final class StoreEvidence implements EngineActivity<EvidenceRequest, EvidenceReference> {
-  private final Sealing sealing;
+  private final StepEvidence sealing;
 
   /**
    * The activity.
@@ -17,7 +17,7 @@ public final class StoreEvidence implements EngineActivity<EvidenceRequest, Evid
    * @param store absent where none is configured: then a step with evidence fails
    */
   public StoreEvidence(Optional<PayloadStore> store) {
-    this.sealing = new Sealing(store);
+    this.sealing = new StepEvidence(store);
   }
 
   @Override

@@ -8,7 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
@@ -150,7 +150,7 @@ final class ArgoOperations {
       attempt.progress(
           Map.of(
               "line",
-              Shown.text(
+              AnswerLimits.text(
                   "%s: %s %s".formatted(shown, phase, Tree.text(now.state(), "message")).strip())));
       if (clock.instant().isAfter(until)) {
         throw new RunbookException(
@@ -177,8 +177,8 @@ final class ArgoOperations {
         true,
         now.phase(),
         ShortText.of(message, MESSAGE),
-        Shown.text(ArgoApplication.revisions(Tree.map(state, "syncResult"), ", ")),
-        Shown.some(resources),
+        AnswerLimits.text(ArgoApplication.revisions(Tree.map(state, "syncResult"), ", ")),
+        AnswerLimits.some(resources),
         resources.size());
   }
 
@@ -188,7 +188,7 @@ final class ArgoOperations {
         Tree.text(resource, "namespace"),
         Tree.text(resource, "name"),
         Tree.text(resource, "status"),
-        Shown.text(Tree.text(resource, "message")));
+        AnswerLimits.text(Tree.text(resource, "message")));
   }
 
   private static String failed(List<OperationEnd.Synced> resources) {

@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication.Input;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -155,7 +155,7 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
           "\"resources\" has \"%s\", expected group:Kind:name, such as \"apps:Deployment:api\""
-              .formatted(Shown.text(written)));
+              .formatted(AnswerLimits.text(written)));
     }
     return Map.of("group", parts[0], "kind", parts[1], "name", parts[2]);
   }

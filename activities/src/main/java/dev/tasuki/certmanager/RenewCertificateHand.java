@@ -9,8 +9,8 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Metadata;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -127,7 +127,7 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
         return new Output(
             asked.ours(),
             revision(now),
-            Shown.text(Tree.text(status(now), "notAfter")),
+            AnswerLimits.text(Tree.text(status(now), "notAfter")),
             secret(now),
             now.getMetadata().getUid(),
             asked.version(),
@@ -138,14 +138,18 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
             RunbookError.TARGET_INVALID,
             "cert-manager could not issue Certificate \"%s/%s\": %s; its old one stays"
                 .formatted(
-                    input.namespace(), input.certificate(), Shown.text(issuing(now, "message"))));
+                    input.namespace(),
+                    input.certificate(),
+                    AnswerLimits.text(issuing(now, "message"))));
       }
       String stands =
           "Certificate %s/%s: %s"
               .formatted(
                   input.namespace(),
                   input.certificate(),
-                  isIssuing(now) ? Shown.text(issuing(now, "message")) : "waits for cert-manager");
+                  isIssuing(now)
+                      ? AnswerLimits.text(issuing(now, "message"))
+                      : "waits for cert-manager");
       if (clock.instant().isAfter(until)) {
         throw new RunbookException(
             RunbookError.OUTCOME_UNKNOWN,
@@ -183,7 +187,7 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
     }
     return "%s by %s %s"
         .formatted(
-            Shown.some(names.stream().map(Shown::text).toList()),
+            AnswerLimits.some(names.stream().map(AnswerLimits::text).toList()),
             Tree.text(spec, "issuerRef", "kind"),
             Tree.text(spec, "issuerRef", "name"));
   }

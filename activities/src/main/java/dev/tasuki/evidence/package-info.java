@@ -1,7 +1,7 @@
 /**
  * What is kept as evidence of a step.
  *
- * <p>Enter by {@link dev.tasuki.evidence.Sealing}. Where the bytes go is the payload store's
+ * <p>Enter by {@link dev.tasuki.evidence.StepEvidence}. Where the bytes go is the payload store's
  * matter.
  */
 @NullMarked

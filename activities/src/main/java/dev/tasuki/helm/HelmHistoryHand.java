@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.helm.HelmHistory.Output;
 import dev.tasuki.catalogue.helm.HelmHistory.Revision;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.kubernetes.container.ToolJob;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +65,11 @@ public record HelmHistoryHand(ToolJob tool) implements PreparingHand<Input, Outp
             one ->
                 new Revision(
                     one.path("revision").asLong(),
-                    Heads.text(one.path("status").asText(), 64),
-                    Heads.text(one.path("chart").asText(), Heads.NAME),
-                    Heads.text(one.path("app_version").asText(), Heads.NAME),
-                    Heads.text(one.path("updated").asText(), 64),
-                    Heads.text(one.path("description").asText(), Heads.TEXT)))
+                    FlatFields.text(one.path("status").asText(), 64),
+                    FlatFields.text(one.path("chart").asText(), FlatFields.NAME),
+                    FlatFields.text(one.path("app_version").asText(), FlatFields.NAME),
+                    FlatFields.text(one.path("updated").asText(), 64),
+                    FlatFields.text(one.path("description").asText(), FlatFields.TEXT)))
         .sorted(Comparator.comparingLong(Revision::revision).reversed())
         .limit(MOST)
         .toList();

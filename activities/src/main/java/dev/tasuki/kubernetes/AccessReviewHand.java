@@ -5,7 +5,7 @@ import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.kubernetes.AccessReview.Input;
 import dev.tasuki.catalogue.kubernetes.AccessReview.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -49,7 +49,7 @@ public record AccessReviewHand(KubernetesClients clients) implements ReadingHand
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
           "\"%s\" is no question; write it as \"patch deployments.apps shop\" or \"create pods/eviction\""
-              .formatted(Heads.text(ask, 100)));
+              .formatted(FlatFields.text(ask, 100)));
     }
     return matcher;
   }

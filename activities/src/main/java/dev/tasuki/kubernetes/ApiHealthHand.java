@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.kubernetes.ApiHealth.Input;
 import dev.tasuki.catalogue.kubernetes.ApiHealth.Output;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +58,7 @@ public record ApiHealthHand(KubernetesClients clients, LongSupplier nanos)
             .map(one -> Tree.text(Json.read(one.body(), TreeMap.class), "gitVersion"))
             .orElse("");
     return new Output(
-        ok, true, failed(said), Heads.text(version, 64), minor(version), said.millis());
+        ok, true, failed(said), FlatFields.text(version, 64), minor(version), said.millis());
   }
 
   private static String path(Input input) {

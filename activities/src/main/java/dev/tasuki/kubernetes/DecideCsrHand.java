@@ -11,7 +11,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -92,7 +92,7 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           "CertificateSigningRequest \"%s\" has the %s \"%s\", not \"%s\"; nothing was decided"
-              .formatted(input.request(), what, Shown.text(found), expected));
+              .formatted(input.request(), what, AnswerLimits.text(found), expected));
     }
   }
 
@@ -125,7 +125,8 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
         throw new RunbookException(
             RunbookError.TARGET_CONFLICT,
             "CertificateSigningRequest \"%s\" is %s already (%s), which nobody can change"
-                .formatted(input.request(), type, Shown.text(Tree.text(condition, "message"))));
+                .formatted(
+                    input.request(), type, AnswerLimits.text(Tree.text(condition, "message"))));
       }
     }
     return Optional.empty();
@@ -179,16 +180,17 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
   private static String asks(GenericKubernetesResource read) {
     return "%s of groups %s asks %s for %s%s; the request is %s"
         .formatted(
-            Shown.ascii(Tree.text(spec(read), "username")),
+            AnswerLimits.ascii(Tree.text(spec(read), "username")),
             listed(read, "groups"),
-            Shown.ascii(Tree.text(spec(read), "signerName")),
+            AnswerLimits.ascii(Tree.text(spec(read), "signerName")),
             listed(read, "usages"),
             Tree.at(spec(read), "expirationSeconds").map(", valid for %s s"::formatted).orElse(""),
             Json.digestOfText(Tree.text(spec(read), "request")));
   }
 
   private static String listed(GenericKubernetesResource read, String field) {
-    return new Listed(Tree.texts(spec(read), field).stream().map(Shown::quoted).toList())
+    return new BoundedTexts(
+            Tree.texts(spec(read), field).stream().map(AnswerLimits::quoted).toList())
         .text(LIST);
   }
 

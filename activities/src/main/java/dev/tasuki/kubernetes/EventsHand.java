@@ -8,8 +8,8 @@ import dev.tasuki.catalogue.kubernetes.Events.Report;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventList;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -47,7 +47,7 @@ public record EventsHand(KubernetesClients clients, InstantSource clock)
             .stream()
             .sorted(Comparator.comparing(Report::lastSeen).reversed())
             .toList();
-    return new Output(Shown.some(reports), reports.size());
+    return new Output(AnswerLimits.some(reports), reports.size());
   }
 
   private static String fields(Input input) {
@@ -61,24 +61,24 @@ public record EventsHand(KubernetesClients clients, InstantSource clock)
 
   private static Report report(Event event) {
     ObjectReference about = event.getInvolvedObject();
-    String namespace = Heads.text(about.getNamespace(), Heads.NAME);
+    String namespace = FlatFields.text(about.getNamespace(), FlatFields.NAME);
     return new Report(
         "%s %s%s"
             .formatted(
-                Heads.text(about.getKind(), WORD),
+                FlatFields.text(about.getKind(), WORD),
                 namespace.isEmpty() ? "" : namespace + "/",
-                Heads.text(about.getName(), Heads.NAME)),
-        Heads.text(event.getType(), 32),
-        Heads.text(event.getReason(), WORD),
-        Heads.text(event.getMessage(), Heads.TEXT),
+                FlatFields.text(about.getName(), FlatFields.NAME)),
+        FlatFields.text(event.getType(), 32),
+        FlatFields.text(event.getReason(), WORD),
+        FlatFields.text(event.getMessage(), FlatFields.TEXT),
         Math.max(1, seen(event)),
         lastSeen(event));
   }
 
   private static long seen(Event event) {
     return event.getSeries() == null
-        ? Heads.number(event.getCount())
-        : Heads.number(event.getSeries().getCount());
+        ? FlatFields.number(event.getCount())
+        : FlatFields.number(event.getSeries().getCount());
   }
 
   /** Reporters fill in one of four times. */
@@ -86,16 +86,16 @@ public record EventsHand(KubernetesClients clients, InstantSource clock)
     Instant series =
         event.getSeries() == null || event.getSeries().getLastObservedTime() == null
             ? Instant.EPOCH
-            : Heads.moment(event.getSeries().getLastObservedTime().getTime());
+            : FlatFields.moment(event.getSeries().getLastObservedTime().getTime());
     return Stream.of(
             series,
-            Heads.moment(event.getLastTimestamp()),
+            FlatFields.moment(event.getLastTimestamp()),
             event.getEventTime() == null
                 ? Instant.EPOCH
-                : Heads.moment(event.getEventTime().getTime()))
+                : FlatFields.moment(event.getEventTime().getTime()))
         .max(Comparator.naturalOrder())
         .filter(Instant.EPOCH::isBefore)
-        .orElseGet(() -> Heads.moment(event.getMetadata().getCreationTimestamp()));
+        .orElseGet(() -> FlatFields.moment(event.getMetadata().getCreationTimestamp()));
   }
 
   /** The same report of one object, by several reporters or at several times, is one. */

@@ -5,7 +5,7 @@ import dev.tasuki.certificate.AlternativeName;
 import dev.tasuki.certificate.CertificateRequest;
 import dev.tasuki.certificate.CertificateRequest.Illegible;
 import dev.tasuki.certificate.CertificateRequest.Legible;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class RequestedCertificate {
         facts.put(DecideCsr.ALTERNATIVE_NAMES, names(asked).text(FACT));
         facts.put(DecideCsr.KEY, key(asked));
         facts.put(DecideCsr.CERTIFICATE_AUTHORITY, asked.authority() ? "yes" : "no");
-        facts.put(DecideCsr.EXTENSIONS, new Listed(asked.others()).text(FACT));
+        facts.put(DecideCsr.EXTENSIONS, new BoundedTexts(asked.others()).text(FACT));
       }
       case Illegible asked -> {
         for (String fact :
@@ -68,7 +68,7 @@ final class RequestedCertificate {
                 .formatted(
                     key(asked),
                     asked.authority() ? "asks to be a CA" : "no CA",
-                    new Listed(asked.others()).text(FACT)));
+                    new BoundedTexts(asked.others()).text(FACT)));
         lines.add(asks);
         lines.addAll(names.subList(first, names.size()));
       }
@@ -111,7 +111,7 @@ final class RequestedCertificate {
   private static Optional<String> unexpected(Legible asked, List<String> expected) {
     return asked.commonNames().stream()
         .filter(name -> !expected.contains(name))
-        .map(name -> "CN " + Shown.quoted(name))
+        .map(name -> "CN " + AnswerLimits.quoted(name))
         .findFirst()
         .or(
             () ->
@@ -122,16 +122,17 @@ final class RequestedCertificate {
         .map("it asks for the name %s, which \"names\" does not have"::formatted);
   }
 
-  private static Listed subject(Legible asked) {
-    return new Listed(asked.subject().stream().map(Shown::ascii).toList());
+  private static BoundedTexts subject(Legible asked) {
+    return new BoundedTexts(asked.subject().stream().map(AnswerLimits::ascii).toList());
   }
 
-  private static Listed names(Legible asked) {
-    return new Listed(asked.alternatives().stream().map(RequestedCertificate::shown).toList());
+  private static BoundedTexts names(Legible asked) {
+    return new BoundedTexts(
+        asked.alternatives().stream().map(RequestedCertificate::shown).toList());
   }
 
   private static String shown(AlternativeName name) {
-    return name.kind().word() + " " + Shown.quoted(name.value());
+    return name.kind().word() + " " + AnswerLimits.quoted(name.value());
   }
 
   private static String key(Legible asked) {

@@ -7,8 +7,8 @@ import dev.tasuki.catalogue.kubernetes.Top.Output;
 import dev.tasuki.catalogue.kubernetes.Top.Use;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -51,7 +51,7 @@ public record TopHand(KubernetesClients clients) implements ReadingHand<Input, O
             ? Comparator.comparingLong(Use::memory)
             : Comparator.comparingDouble(Use::cpu);
     return new Output(
-        Shown.some(
+        AnswerLimits.some(
             uses.stream()
                 .sorted(hunger.reversed().thenComparing(Use::namespace).thenComparing(Use::name))
                 .toList()),
@@ -78,8 +78,8 @@ public record TopHand(KubernetesClients clients) implements ReadingHand<Input, O
         "",
         cpu,
         Math.round(memory),
-        share(cpu, Heads.amount(may, "cpu")),
-        share(memory, Heads.amount(may, "memory")));
+        share(cpu, FlatFields.amount(may, "cpu")),
+        share(memory, FlatFields.amount(may, "memory")));
   }
 
   private static double share(double used, double may) {
@@ -110,7 +110,7 @@ public record TopHand(KubernetesClients clients) implements ReadingHand<Input, O
 
   private static double amount(Object measured, String resource) {
     String text = Tree.text(measured, "usage", resource);
-    return text.isEmpty() ? 0 : Heads.amount(new Quantity(text));
+    return text.isEmpty() ? 0 : FlatFields.amount(new Quantity(text));
   }
 
   private static List<GenericKubernetesResource> measured(

@@ -9,8 +9,8 @@ import dev.tasuki.catalogue.mesh.CheckMesh.Finding;
 import dev.tasuki.catalogue.mesh.CheckMesh.Input;
 import dev.tasuki.catalogue.mesh.CheckMesh.Output;
 import dev.tasuki.kubernetes.container.ToolJob;
-import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ public record CheckMeshHand(ToolJob tool) implements PreparingHand<Input, Output
         // A tool that gave up half-way has written what it found until then.
         found.isPresent() && !errors && ended.exitCode() == 0,
         found.isPresent(),
-        Shown.some(findings),
+        AnswerLimits.some(findings),
         found.isPresent() ? "" : text,
         ended.job());
   }
@@ -111,8 +111,8 @@ public record CheckMeshHand(ToolJob tool) implements PreparingHand<Input, Output
     String lower = level.toLowerCase(Locale.ROOT);
     return new Finding(
         LEVELS.contains(lower) ? lower : "error",
-        Heads.text(code, WORD),
-        Heads.text(where, Heads.TEXT),
-        Heads.text(text, Heads.TEXT));
+        FlatFields.text(code, WORD),
+        FlatFields.text(where, FlatFields.TEXT),
+        FlatFields.text(text, FlatFields.TEXT));
   }
 }

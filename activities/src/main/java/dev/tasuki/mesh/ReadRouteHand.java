@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.mesh.ReadRoute.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.read.ApiPaths;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.ManagingTools;
 import dev.tasuki.kubernetes.view.PodFields;
 import dev.tasuki.kubernetes.view.Tree;
@@ -65,7 +65,7 @@ public record ReadRouteHand(KubernetesClients clients) implements ReadingHand<In
                           one.name(), _ -> count(client, input.namespace(), one));
                   return new Destination(
                       one.rule(),
-                      Heads.text(one.name(), 320),
+                      FlatFields.text(one.name(), 320),
                       one.weight(),
                       counted.ready(),
                       counted.pods());

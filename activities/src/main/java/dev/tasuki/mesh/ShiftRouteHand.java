@@ -9,7 +9,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.mesh.RouteKind.Backend;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -68,7 +68,7 @@ public record ShiftRouteHand(KubernetesClients clients) implements ObjectHand<In
   }
 
   private static String shown(Backend backend) {
-    return "[%d] %s".formatted(backend.rule(), Shown.ascii(backend.name()));
+    return "[%d] %s".formatted(backend.rule(), AnswerLimits.ascii(backend.name()));
   }
 
   private static List<Long> wanted(Input input, List<Backend> backends) {

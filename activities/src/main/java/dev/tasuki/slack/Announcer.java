@@ -6,8 +6,8 @@ import dev.tasuki.attempt.Announced;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.runmessage.RunMessage;
-import dev.tasuki.runmessage.Surroundings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,7 +48,7 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
 
   private final SlackApi slack;
   private final Settings settings;
-  private final Surroundings around;
+  private final MessageContext around;
   private final SlackTurns turns;
   private final PagerFallback pager;
   private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
@@ -67,7 +67,7 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
       Predicate<Announcement> firstAttempt,
       InstantSource clock) {}
 
-  public Announcer(SlackApi slack, Settings settings, Surroundings around) {
+  public Announcer(SlackApi slack, Settings settings, MessageContext around) {
     this.slack = slack;
     this.settings = settings;
     this.around = around;

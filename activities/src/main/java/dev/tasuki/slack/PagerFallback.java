@@ -8,7 +8,7 @@ import dev.tasuki.attempt.Paged;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.runmessage.Wait;
 import dev.tasuki.runmessage.WaitKey;
 import java.time.Duration;
@@ -25,11 +25,11 @@ final class PagerFallback {
   private static final Logger LOG = LoggerFactory.getLogger(PagerFallback.class);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private final Surroundings around;
+  private final MessageContext around;
   private final InstantSource clock;
   private final Cache<String, Paged> paged = CacheBuilder.newBuilder().maximumSize(10_000).build();
 
-  PagerFallback(Surroundings around, InstantSource clock) {
+  PagerFallback(MessageContext around, InstantSource clock) {
     this.around = around;
     this.clock = clock;
   }

@@ -83,14 +83,14 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
   /** Of a run that was set back, whatever it posted here for this step. */
   private static Predicate<Message> ours(ActionCall call) {
     return message ->
-        Mark.of(message)
+        MessageMetadata.of(message)
             .filter(mark -> mark.run().equals(call.run().workflowId()))
             .filter(mark -> mark.step().equals(call.step()))
             .filter(mark -> call.made(mark.key()))
             .isPresent();
   }
 
-  private static Mark mark(ActionCall call) {
-    return new Mark(call.run().workflowId(), call.step(), call.token());
+  private static MessageMetadata mark(ActionCall call) {
+    return new MessageMetadata(call.run().workflowId(), call.step(), call.token());
   }
 }

@@ -92,7 +92,7 @@ final class PostedMessages {
     SlackApi.Place place =
         new SlackApi.Place(
             channel, reply ? Optional.of(at(RunThread.RUN).ts()) : Optional.empty(), reply);
-    Mark mark = mark(wanted.key(), wanted.step());
+    MessageMetadata mark = mark(wanted.key(), wanted.step());
     Limit here = Limit.ofChannel(channel);
     takeTurn(complete ? List.of(Limit.POSTS, here) : List.of(Limit.POSTS, Limit.READS, here));
     try {
@@ -192,8 +192,8 @@ final class PostedMessages {
   }
 
   /** By the first execution: a workflow id returns when an alert fires again. */
-  private Mark mark(String key, String step) {
-    return new Mark(
+  private MessageMetadata mark(String key, String step) {
+    return new MessageMetadata(
         announcement.run().workflowId(), step, announcement.run().firstRunId() + ":" + key);
   }
 }

@@ -4,10 +4,10 @@ import dev.tasuki.attempt.Announced;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.message.Messages;
 import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.CallToMind;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.runmessage.QuestionMessage;
+import dev.tasuki.runmessage.ReminderMessage;
 import dev.tasuki.runmessage.RunMessage;
-import dev.tasuki.runmessage.Surroundings;
 import dev.tasuki.runmessage.Wait;
 import dev.tasuki.runmessage.WaitKey;
 import dev.tasuki.runmessage.WaitMessage;
@@ -24,10 +24,11 @@ final class RunThread {
   private final RunView view;
   private final PostedMessages posted;
   private final Messages texts;
-  private final Surroundings around;
+  private final MessageContext around;
   private final WaitMessage waitMessage;
 
-  RunThread(Announcement announcement, PostedMessages posted, Messages texts, Surroundings around) {
+  RunThread(
+      Announcement announcement, PostedMessages posted, Messages texts, MessageContext around) {
     this.announcement = announcement;
     this.view = announcement.view();
     this.posted = posted;
@@ -74,9 +75,9 @@ final class RunThread {
       if (question.reminders() > 0 || question.escalated()) {
         all.add(
             new PostedMessages.Wanted(
-                CallToMind.key(question),
+                ReminderMessage.key(question),
                 question.gate(),
-                new CallToMind(texts, around).of(view, question),
+                new ReminderMessage(texts, around).of(view, question),
                 question.asked()));
       }
     }

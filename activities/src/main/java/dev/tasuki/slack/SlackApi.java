@@ -90,7 +90,7 @@ public final class SlackApi implements AutoCloseable {
   record Place(String channel, Optional<String> thread, boolean broadcast) {}
 
   /** Posts and answers the timestamp, which is the message's id in its channel. */
-  String post(Place place, SlackMessage message, Mark mark) {
+  String post(Place place, SlackMessage message, MessageMetadata mark) {
     ChatPostMessageRequest.ChatPostMessageRequestBuilder request =
         ChatPostMessageRequest.builder()
             .channel(place.channel())
@@ -109,7 +109,7 @@ public final class SlackApi implements AutoCloseable {
     return call("chat.postMessage", m -> m.chatPostMessage(request.build())).getTs();
   }
 
-  void update(String channel, String ts, SlackMessage message, Mark mark) {
+  void update(String channel, String ts, SlackMessage message, MessageMetadata mark) {
     ChatUpdateRequest request =
         ChatUpdateRequest.builder()
             .channel(channel)
@@ -126,7 +126,7 @@ public final class SlackApi implements AutoCloseable {
   /**
    * A message of ours, looked for in the channel or thread since a time.
    *
-   * @param ours by its {@link Mark}
+   * @param ours by its {@link MessageMetadata}
    * @throws RunbookException with {@code OUTCOME_UNKNOWN} when there are too many to look through
    */
   Optional<Message> find(Place place, Predicate<Message> ours, Instant since) {

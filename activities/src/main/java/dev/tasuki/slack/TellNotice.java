@@ -59,7 +59,8 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
   @Override
   public NoticeTold run(NoticeRequest request) {
     SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
-    Mark mark = new Mark(request.workflowId(), request.notice().runbook(), request.firstRunId());
+    MessageMetadata mark =
+        new MessageMetadata(request.workflowId(), request.notice().runbook(), request.firstRunId());
     Optional<Message> there = slack.find(place, mark::isOn, request.at().minus(SKEW));
     return new NoticeTold(
         there

@@ -56,8 +56,8 @@ public final class TellOfBreaker implements EngineActivity<BreakerNotice, Breake
   public BreakerTold run(BreakerNotice notice) {
     Breaker breaker = notice.breaker();
     SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
-    Mark mark =
-        new Mark(
+    MessageMetadata mark =
+        new MessageMetadata(
             notice.workflowId(),
             breaker.runbook(),
             notice.firstRunId() + ":" + breaker.opened() + ":" + breaker.told());

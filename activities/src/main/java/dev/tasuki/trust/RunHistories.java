@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface RunHistories {
   /** How an execution began; empty when Temporal has none, or none any more. */
-  Optional<Beginning> beginning(String workflowId, String runId);
+  Optional<ExecutionStart> beginning(String workflowId, String runId);
 
   /**
    * The order by which a run started a child; empty when its history holds none.

@@ -50,7 +50,7 @@ final class SignedStarts {
    * @throws RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED}
    */
   Origin of(ActionCall call, Caller caller) {
-    Beginning run = beginning(caller.workflowId(), caller.runId());
+    ExecutionStart run = beginning(caller.workflowId(), caller.runId());
     Origin origin = origin(run);
     same("run", run.firstRunId(), call.run().firstRunId());
     same("run", run.workflowId(), call.run().workflowId());
@@ -63,7 +63,7 @@ final class SignedStarts {
   /** The outermost run around one that {@link #of} has proven; empty if it has no parent. */
   Optional<RunReference> root(Caller caller) {
     Optional<RunReference> root = Optional.empty();
-    Beginning run = beginning(caller.workflowId(), caller.runId());
+    ExecutionStart run = beginning(caller.workflowId(), caller.runId());
     while (run.parent().isPresent()) {
       run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
       root = Optional.of(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
@@ -77,11 +77,11 @@ final class SignedStarts {
   }
 
   /** What a run remembers counts only if the run that began remembers nothing. */
-  private Beginning first(Beginning run) {
+  private ExecutionStart first(ExecutionStart run) {
     if (!carried(run)) {
       return run;
     }
-    Beginning first = beginning(run.workflowId(), run.firstRunId());
+    ExecutionStart first = beginning(run.workflowId(), run.firstRunId());
     if (carried(first)) {
       throw unproven("it began with something to remember");
     }
@@ -91,13 +91,13 @@ final class SignedStarts {
     return first;
   }
 
-  private static boolean carried(Beginning run) {
-    return run.input().map(Beginning.Input::carried).orElse(false);
+  private static boolean carried(ExecutionStart run) {
+    return run.input().map(ExecutionStart.Input::carried).orElse(false);
   }
 
   /** The start that somebody signed: its own, or that of the run at its root. */
-  private StartRecord prove(Beginning execution, int depth) {
-    Beginning run = first(execution);
+  private StartRecord prove(ExecutionStart execution, int depth) {
+    ExecutionStart run = first(execution);
     Origin origin = origin(run);
     if (run.parent().isEmpty()) {
       verifier.verify(run.input().orElseThrow().start());
@@ -107,8 +107,8 @@ final class SignedStarts {
     if (depth == DEEPEST) {
       throw unproven("it is more than " + DEEPEST + " runs inside one another");
     }
-    Beginning.Parent by = run.parent().get();
-    Beginning parent = beginning(by.workflowId(), by.runId());
+    ExecutionStart.Parent by = run.parent().get();
+    ExecutionStart parent = beginning(by.workflowId(), by.runId());
     ChildOrder order =
         histories
             .childOrder(by.workflowId(), by.runId(), run.workflowId())
@@ -132,8 +132,8 @@ final class SignedStarts {
   }
 
   /** What an execution began with, consistent in itself. */
-  private Origin origin(Beginning run) {
-    Beginning.Input input =
+  private Origin origin(ExecutionStart run) {
+    ExecutionStart.Input input =
         run.input().orElseThrow(() -> unproven("its workflow did not begin with a start"));
     StartRecord start = input.start().body();
     same("run", start.workflowId(), run.workflowId());
@@ -143,7 +143,7 @@ final class SignedStarts {
     return new Origin(start, input.runbook());
   }
 
-  private void fits(Beginning run, StartRecord start) {
+  private void fits(ExecutionStart run, StartRecord start) {
     Instant at =
         run.runId().equals(run.firstRunId())
             ? run.at()
@@ -155,7 +155,7 @@ final class SignedStarts {
     }
   }
 
-  private Beginning beginning(String workflowId, String runId) {
+  private ExecutionStart beginning(String workflowId, String runId) {
     return histories
         .beginning(workflowId, runId)
         .orElseThrow(

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.List;
 import java.util.Optional;
@@ -30,16 +30,19 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
    */
   static WrittenStep of(PinnedRunbook runbook, ActionCall call, String action, ChangedBy changed) {
     List<String> path = List.of(call.step().split("/"));
-    List<Spot> spots = Outline.of(runbook.definition()).spots();
+    List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     Optional<Boolean> aside = call.approval().map(GateProof::aside);
-    List<Spot> written =
-        spots.stream()
-            .filter(spot -> spot.step().name().equals(path.getLast()))
-            .filter(spot -> aside.isEmpty() || spot.unwinding() == aside.get())
-            .filter(spot -> spot.step() instanceof Step.Action own && own.action().equals(action))
+    List<PlacedStep> written =
+        placedSteps.stream()
+            .filter(placed -> placed.step().name().equals(path.getLast()))
+            .filter(placed -> aside.isEmpty() || placed.unwinding() == aside.get())
+            .filter(
+                placed -> placed.step() instanceof Step.Action own && own.action().equals(action))
             .toList();
     List<Step.Action> origins =
-        written.isEmpty() && aside.orElse(true) ? origins(runbook, spots, path, action) : List.of();
+        written.isEmpty() && aside.orElse(true)
+            ? origins(runbook, placedSteps, path, action)
+            : List.of();
     if (written.isEmpty() && origins.isEmpty()) {
       throw SignedStarts.unproven(
           "the definition of \"%s\" calls no %s at \"%s\""
@@ -50,7 +53,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
         written.isEmpty()
             ? origins.stream().map(of -> stranger(runbook, of, call, changed)).toList()
             : written.stream()
-                .map(spot -> WrittenInputs.stranger(action(spot).with(), call.input(), changed))
+                .map(placed -> WrittenInputs.stranger(action(placed).with(), call.input(), changed))
                 .toList();
     int fits = strangers.indexOf(Optional.<String>empty());
     if (fits < 0) {
@@ -63,8 +66,8 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
         : new WrittenStep(action(written.get(fits)).risk(), written.get(fits).unwinding());
   }
 
-  private static Step.Action action(Spot spot) {
-    return (Step.Action) spot.step();
+  private static Step.Action action(PlacedStep placed) {
+    return (Step.Action) placed.step();
   }
 
   private static Optional<String> stranger(
@@ -76,16 +79,16 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
 
   /** What the catalogue takes a step back by, where the runbook says nothing of its own. */
   private static List<Step.Action> origins(
-      PinnedRunbook runbook, List<Spot> spots, List<String> path, String action) {
+      PinnedRunbook runbook, List<PlacedStep> placedSteps, List<String> path, String action) {
     if (path.size() < 2 || !path.getLast().equals(UNDO)) {
       return List.of();
     }
     String origin = path.get(path.size() - 2);
-    return spots.stream()
-        .filter(spot -> spot.step().name().equals(origin))
+    return placedSteps.stream()
+        .filter(placed -> placed.step().name().equals(origin))
         .flatMap(
-            spot ->
-                spot.step() instanceof Step.Action own && own.undo().isEmpty()
+            placed ->
+                placed.step() instanceof Step.Action own && own.undo().isEmpty()
                     ? Stream.of(own)
                     : Stream.empty())
         .filter(

@@ -41,8 +41,8 @@ final class DepartureTest {
   }
 
   private final Refusing codec = new Refusing();
-  private final Departure departure =
-      new Departure(
+  private final AnswerOffload offload =
+      new AnswerOffload(
           new CodecDataConverter(DefaultDataConverter.newDefaultInstance(), List.of(codec)));
   private final RecordingAttempt attempt = new RecordingAttempt(Calls.of("node", "n1"));
   private final Instant began = attempt.instant();
@@ -58,14 +58,14 @@ final class DepartureTest {
   @Test
   void theAnswerOfAChangeWaitsForTheStore() {
     codec.times = 3;
-    assertThat(departure.readyAfterChange(ANSWER, attempt)).isSameAs(ANSWER);
+    assertThat(offload.readyAfterChange(ANSWER, attempt)).isSameAs(ANSWER);
     assertThat(waited()).isEqualTo(Duration.ofSeconds(6));
   }
 
   @Test
   void aChangeWhoseAnswerCannotBeSentMayHaveHappened() {
     codec.times = Integer.MAX_VALUE;
-    assertRefused(RunbookError.OUTCOME_UNKNOWN, () -> departure.readyAfterChange(ANSWER, attempt));
+    assertRefused(RunbookError.OUTCOME_UNKNOWN, () -> offload.readyAfterChange(ANSWER, attempt));
     assertThat(waited()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(20));
   }
 
@@ -73,7 +73,7 @@ final class DepartureTest {
   void aChangeWhoseAnswerIsTooLargeMayHaveHappened() {
     codec.times = Integer.MAX_VALUE;
     codec.error = RunbookError.VALUE_TOO_LARGE;
-    assertRefused(RunbookError.OUTCOME_UNKNOWN, () -> departure.readyAfterChange(ANSWER, attempt));
+    assertRefused(RunbookError.OUTCOME_UNKNOWN, () -> offload.readyAfterChange(ANSWER, attempt));
     assertThat(waited()).isZero();
   }
 
@@ -81,7 +81,7 @@ final class DepartureTest {
   void aChangeThatIsCancelledWhileItsAnswerWaitsMayHaveHappened() {
     codec.times = Integer.MAX_VALUE;
     attempt.cancelledAfter(Duration.ofSeconds(4));
-    assertThatThrownBy(() -> departure.readyAfterChange(ANSWER, attempt))
+    assertThatThrownBy(() -> offload.readyAfterChange(ANSWER, attempt))
         .isInstanceOfSatisfying(
             RunbookException.class,
             e -> assertThat(e.error()).isEqualTo(RunbookError.OUTCOME_UNKNOWN));
@@ -90,7 +90,7 @@ final class DepartureTest {
   @Test
   void aReadIsLeftToTemporalToRepeat() {
     codec.times = 1;
-    assertRefused(RunbookError.PAYLOAD_UNREACHABLE, () -> departure.ready(ANSWER));
-    assertThat(departure.ready(ANSWER)).isSameAs(ANSWER);
+    assertRefused(RunbookError.PAYLOAD_UNREACHABLE, () -> offload.ready(ANSWER));
+    assertThat(offload.ready(ANSWER)).isSameAs(ANSWER);
   }
 }

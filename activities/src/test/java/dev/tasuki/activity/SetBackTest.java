@@ -17,12 +17,12 @@ class SetBackTest {
         Calls.of("node", "n1"), new Lineage(Optional.of("run-1"), BEGAN), List.of(cleared));
   }
 
-  private static SetBack never() {
-    return new SetBack(Optional.empty());
+  private static ResetCheck never() {
+    return new ResetCheck(Optional.empty());
   }
 
-  private static SetBack restoredAt(Instant at) {
-    return new SetBack(Optional.of(at));
+  private static ResetCheck restoredAt(Instant at) {
+    return new ResetCheck(Optional.of(at));
   }
 
   @Test
@@ -50,7 +50,7 @@ class SetBackTest {
 
   @Test
   void runsOlderThanARestoredDatabaseAreLookedAfterToo() {
-    SetBack restored = restoredAt(BEGAN.plusSeconds(1));
+    ResetCheck restored = restoredAt(BEGAN.plusSeconds(1));
     String word = restored.openFor(call(), "run-1").orElseThrow();
     assertThat(word).isEqualTo("restored at 2026-11-22T09:00:01Z");
     assertThat(restored.openFor(call(word), "run-1")).isEmpty();
@@ -59,7 +59,7 @@ class SetBackTest {
 
   @Test
   void aResetAndARestoredDatabaseAreOneQuestion() {
-    SetBack restored = restoredAt(BEGAN.plusSeconds(1));
+    ResetCheck restored = restoredAt(BEGAN.plusSeconds(1));
     String word = restored.openFor(call(), "run-2").orElseThrow();
     assertThat(restored.openFor(call(word), "run-2")).isEmpty();
     assertThat(restored.openFor(call(never().openFor(call(), "run-2").orElseThrow()), "run-2"))

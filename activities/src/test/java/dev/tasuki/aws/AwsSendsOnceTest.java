@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Calls;
-import dev.tasuki.activity.Doorman;
 import dev.tasuki.activity.FailureReader;
+import dev.tasuki.activity.FaultyServer;
 import dev.tasuki.activity.NetworkFailures;
 import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.activity.TargetFailure;
@@ -53,8 +53,9 @@ class AwsSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void aTerminationIsSentOnce(Doorman.Manner manner) throws IOException {
-    try (Doorman server = new Doorman(manner, GROUPS, request -> request.contains("Terminate"));
+  void aTerminationIsSentOnce(FaultyServer.Manner manner) throws IOException {
+    try (FaultyServer server =
+            new FaultyServer(manner, GROUPS, request -> request.contains("Terminate"));
         SdkCalls aws = QueuedAws.calls(server.url())) {
       // A connection that is open already is where clients like to try once more.
       aws.read(attempt(), AwsCall.of("autoscaling", "DescribeAutoScalingInstances", Map.of()));
@@ -66,7 +67,7 @@ class AwsSendsOnceTest {
 
   @Test
   void whereNothingListensNothingWasSent() {
-    try (SdkCalls aws = QueuedAws.calls(Doorman.nobody())) {
+    try (SdkCalls aws = QueuedAws.calls(FaultyServer.nobody())) {
       assertThat(read(terminate(aws))).containsInstanceOf(TargetFailure.Unsent.class);
     }
   }

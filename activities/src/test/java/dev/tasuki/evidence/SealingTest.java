@@ -23,16 +23,16 @@ final class SealingTest {
   @Test
   void whereNothingCanBeWrittenTheStepFails() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "x");
-    Sealing full = new Sealing(Optional.of(new PayloadFolder(file.resolve("below"))));
+    StepEvidence full = new StepEvidence(Optional.of(new PayloadFolder(file.resolve("below"))));
     assertRefused(RunbookError.TARGET_TRANSIENT, () -> full.seal(request()));
-    assertThatThrownBy(() -> new Sealing(Optional.empty()).seal(request()))
+    assertThatThrownBy(() -> new StepEvidence(Optional.empty()).seal(request()))
         .hasMessageContaining("evidence: { folder:");
   }
 
   @Test
   void evidenceIsReadableJson() throws Exception {
     PayloadFolder store = new PayloadFolder(folder);
-    EvidenceReference stored = new Sealing(Optional.of(store)).seal(request());
+    EvidenceReference stored = new StepEvidence(Optional.of(store)).seal(request());
     assertThat(new String(store.get(stored.digest()).orElseThrow(), StandardCharsets.UTF_8))
         .contains("\"title\":\"Nodes before\"", "\"step\":\"fleet\"");
   }

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ListedTest {
-  private static Listed of(int count) {
-    return new Listed(IntStream.range(0, count).mapToObj("n%04d"::formatted).toList());
+  private static BoundedTexts of(int count) {
+    return new BoundedTexts(IntStream.range(0, count).mapToObj("n%04d"::formatted).toList());
   }
 
   @Test
@@ -42,9 +42,10 @@ class ListedTest {
   void anItemThatIsLongerThanALineHasOneOfItsOwn() {
     String item = "x".repeat(200);
 
-    assertThat(new Listed(List.of("a", item, "b")).lines("names:", 3))
+    assertThat(new BoundedTexts(List.of("a", item, "b")).lines("names:", 3))
         .containsExactly("names: (3 in all) a", item, "b");
-    assertThat(new Listed(List.of(item)).lines("names:", 3)).containsExactly("names: " + item);
-    assertThat(new Listed(List.of(item)).text(10)).isEqualTo("1 in all: " + item);
+    assertThat(new BoundedTexts(List.of(item)).lines("names:", 3))
+        .containsExactly("names: " + item);
+    assertThat(new BoundedTexts(List.of(item)).text(10)).isEqualTo("1 in all: " + item);
   }
 }

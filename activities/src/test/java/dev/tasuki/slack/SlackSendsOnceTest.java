@@ -3,7 +3,7 @@ package dev.tasuki.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tasuki.activity.Doorman;
+import dev.tasuki.activity.FaultyServer;
 import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.blockkit.SlackMessage;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SlackSendsOnceTest {
   private static final SlackApi.Place PLACE =
       new SlackApi.Place("C012AB3CD", Optional.empty(), false);
-  private static final Mark MARK = new Mark("run", "step", "token");
+  private static final MessageMetadata MARK = new MessageMetadata("run", "step", "token");
 
   private static SlackApi api(String url) {
     return new SlackApi(url + "/api/", () -> "xoxb-test", Duration.ofSeconds(5));
@@ -31,10 +31,10 @@ class SlackSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void aMessageIsSentOnce(Doorman.Manner manner) throws IOException {
+  void aMessageIsSentOnce(FaultyServer.Manner manner) throws IOException {
     String nothing = "application/json\n{\"ok\":true,\"messages\":[]}";
-    try (Doorman server =
-            new Doorman(manner, nothing, request -> request.contains("chat.postMessage"));
+    try (FaultyServer server =
+            new FaultyServer(manner, nothing, request -> request.contains("chat.postMessage"));
         SlackApi api = api(server.url())) {
       // A connection that is open already is where clients like to try once more.
       assertThat(api.find(PLACE, MARK::isOn, Instant.EPOCH)).isEmpty();
@@ -46,7 +46,7 @@ class SlackSendsOnceTest {
 
   @Test
   void whereNothingListensNothingWasSent() {
-    try (SlackApi api = api(Doorman.nobody())) {
+    try (SlackApi api = api(FaultyServer.nobody())) {
       assertThat(post(api)).containsInstanceOf(TargetFailure.Unsent.class);
     }
   }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs in runs: a child is believed for what its parent, and theirs, were started with. */
 class ChildLineageTest {
-  private static final Beginning.Parent PARENT = new Beginning.Parent(Forgery.RUN, "run-1");
+  private static final ExecutionStart.Parent PARENT =
+      new ExecutionStart.Parent(Forgery.RUN, "run-1");
 
   private static Forgery child() {
     Forgery run = new Forgery().begun();

@@ -73,7 +73,7 @@ final class Forgery implements RunHistories {
           "kubernetes.cordon");
   static final PinnedRunbook CHILD = RUNBOOK.child("drain-only");
 
-  final Map<String, Beginning> beginnings = new HashMap<>();
+  final Map<String, ExecutionStart> beginnings = new HashMap<>();
   final Map<String, ChildOrder> orders = new HashMap<>();
   PinnedRunbook runbook = RUNBOOK;
   StartRecord start = start(RUN, runbook, Mode.EXECUTE);
@@ -154,25 +154,25 @@ final class Forgery implements RunHistories {
     return this;
   }
 
-  Beginning beginning(Optional<Beginning.Parent> parent) {
-    return new Beginning(
+  ExecutionStart beginning(Optional<ExecutionStart.Parent> parent) {
+    return new ExecutionStart(
         start.workflowId(),
         "run-1",
         runbook.definition().id(),
         QUEUE,
         "run-1",
         NOW.plusSeconds(2),
-        Optional.of(new Beginning.Input(signed, runbook)),
+        Optional.of(new ExecutionStart.Input(signed, runbook)),
         Json.digest(start),
         parent);
   }
 
-  void put(Beginning beginning) {
+  void put(ExecutionStart beginning) {
     beginnings.put(beginning.workflowId() + " " + beginning.runId(), beginning);
   }
 
   @Override
-  public Optional<Beginning> beginning(String workflowId, String runId) {
+  public Optional<ExecutionStart> beginning(String workflowId, String runId) {
     return Optional.ofNullable(beginnings.get(workflowId + " " + runId));
   }
 

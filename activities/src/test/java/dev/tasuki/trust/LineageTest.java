@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 class LineageTest {
   private static Forgery begunAt(Instant at, String runId, String firstRunId) {
     Forgery run = new Forgery();
-    Beginning good = run.beginning(Optional.empty());
+    ExecutionStart good = run.beginning(Optional.empty());
     run.put(
-        new Beginning(
+        new ExecutionStart(
             good.workflowId(),
             runId,
             good.type(),
@@ -48,9 +48,9 @@ class LineageTest {
   @Test
   void aForeignWorkflowThatShowsTheStartOfARealRunIsRefused() {
     Forgery run = new Forgery().begun();
-    Beginning real = run.beginning(Optional.empty());
+    ExecutionStart real = run.beginning(Optional.empty());
     run.put(
-        new Beginning(
+        new ExecutionStart(
             "mine",
             "run-9",
             real.type(),
@@ -71,7 +71,7 @@ class LineageTest {
   void aWorkflowThatDidNotBeginWithAStartIsRefused() {
     Forgery run = new Forgery();
     run.put(
-        new Beginning(
+        new ExecutionStart(
             Forgery.RUN,
             "run-1",
             "Mine",
@@ -152,9 +152,9 @@ class LineageTest {
   @Test
   void theTimeOfAChainIsThatOfItsFirstExecution() {
     Forgery run = begunAt(Forgery.NOW.plusSeconds(1), "run-0", "run-0");
-    Beginning first = run.beginning(Forgery.RUN, "run-0").orElseThrow();
+    ExecutionStart first = run.beginning(Forgery.RUN, "run-0").orElseThrow();
     run.put(
-        new Beginning(
+        new ExecutionStart(
             first.workflowId(),
             "run-1",
             first.type(),
@@ -169,26 +169,26 @@ class LineageTest {
   }
 
   /** The call of an execution that remembers what the given first one, and others, have done. */
-  private static Forgery goingOn(Forgery run, Optional<Beginning> first) {
+  private static Forgery goingOn(Forgery run, Optional<ExecutionStart> first) {
     first.ifPresent(run::put);
     run.firstRunId = "run-0";
     run.put(execution(run, "run-1", Forgery.NOW.plus(Duration.ofDays(9)), true));
     return run;
   }
 
-  private static Beginning first(Forgery run, boolean carried) {
+  private static ExecutionStart first(Forgery run, boolean carried) {
     return execution(run, "run-0", Forgery.NOW, carried);
   }
 
-  private static Beginning execution(Forgery run, String runId, Instant at, boolean carried) {
-    return new Beginning(
+  private static ExecutionStart execution(Forgery run, String runId, Instant at, boolean carried) {
+    return new ExecutionStart(
         Forgery.RUN,
         runId,
         run.runbook.definition().id(),
         Forgery.QUEUE,
         "run-0",
         at,
-        Optional.of(new Beginning.Input(run.signed, run.runbook, carried)),
+        Optional.of(new ExecutionStart.Input(run.signed, run.runbook, carried)),
         "",
         Optional.empty());
   }
@@ -213,9 +213,9 @@ class LineageTest {
   @Test
   void aWorkflowOnAnotherTaskQueueIsRefused() {
     Forgery run = new Forgery();
-    Beginning good = run.beginning(Optional.empty());
+    ExecutionStart good = run.beginning(Optional.empty());
     run.put(
-        new Beginning(
+        new ExecutionStart(
             good.workflowId(),
             good.runId(),
             good.type(),

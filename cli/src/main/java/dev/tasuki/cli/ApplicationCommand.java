@@ -25,7 +25,7 @@ abstract class ApplicationCommand extends TerminalCommand {
             : terminal()
                 .variable("TASUKI_CONFIG")
                 .orElseThrow(() -> wrongUsage("config.missing", program().module()));
-    JavaRoom room = new JavaRoom(terminal(), messages());
+    ChildJvm room = new ChildJvm(terminal(), messages());
     return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
   }
 

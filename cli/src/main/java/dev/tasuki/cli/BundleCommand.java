@@ -9,8 +9,8 @@ import dev.tasuki.json.Json;
 import dev.tasuki.library.Bundle;
 import dev.tasuki.library.BundleFile;
 import dev.tasuki.library.BundleOrigin;
+import dev.tasuki.library.BundledFiles;
 import dev.tasuki.library.Library;
-import dev.tasuki.library.Packing;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.Problems;
@@ -108,7 +108,7 @@ final class BundleCommand extends LibraryCommand {
 
   private ExitCode pack(Path keyFile, String id, Path target) throws IOException {
     Problems problems = new Problems();
-    Packing packing = Packing.of(folders, problems);
+    BundledFiles packing = BundledFiles.of(folders, problems);
     List<SourceText> sources = List.copyOf(packing.files().values());
     problems.addAll(Library.check(sources, List.of(), StandardCatalogue.get(), configuration()));
     List<Problem> all = problems.sorted();

@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import dev.tasuki.sandbox.demo.DemoApplication;
 import java.util.List;
 
-/** The door to the sandbox: only commands that need it load its classes. */
+/** The way into the sandbox: only commands that need it load its classes. */
 final class Demonstration {
   private Demonstration() {}
 

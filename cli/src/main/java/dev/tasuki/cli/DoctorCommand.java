@@ -77,7 +77,7 @@ final class DoctorCommand extends ConfiguredCommand {
   }
 
   private Map<Side, List<Diagnosis>> look(Path file) throws IOException {
-    JavaRoom rooms = new JavaRoom(terminal(), messages());
+    ChildJvm rooms = new ChildJvm(terminal(), messages());
     Path folder = Files.createTempDirectory("tasuki-doctor");
     Map<Side, Process> processes = new EnumMap<>(Side.class);
     Map<Side, List<Diagnosis>> found = new EnumMap<>(Side.class);

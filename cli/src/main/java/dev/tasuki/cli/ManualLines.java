@@ -19,8 +19,11 @@ import dev.tasuki.message.KnownSentences.Semicolons;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.plan.PlannedStep;
+import dev.tasuki.plan.PlannedSteps;
 import dev.tasuki.type.DurationText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -172,19 +175,20 @@ final class ManualLines {
       }
       case Step.Choose choose -> choose(choose);
       case Step.Ask ask -> ask(ask);
-      case Step.Wait pause -> comment(texts.text("manual.wait", shown(pause.time())));
-      case Step.Set set ->
-          set.values()
-              .forEach((name, value) -> comment(texts.text("manual.set", name, value.text())));
-      case Step.Assert check ->
-          comment(texts.text("manual.assert", check.condition().text(), shown(check.message())));
       case Step.Finish finish -> {
         comment(texts.text("manual.finish", finish.outcome().word(), shown(finish.message())));
         finish
             .next()
             .ifPresent(next -> comment(texts.text("manual.next", other(next, finish.with()))));
       }
+      case Step.Leaf leaf -> PlannedSteps.of(runbook, leaf, this::shown).forEach(this::planned);
     }
+  }
+
+  /** The text {@code manual.KIND}, with the words that the plan has for this kind. */
+  private void planned(PlannedStep line) {
+    String kind = line.kind().name().toLowerCase(Locale.ROOT);
+    comment(texts.text("manual." + kind, line.words().toArray()));
   }
 
   private void late(Step.Composite group) {

@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.format.Starter;
+import dev.tasuki.format.RunbookSkeleton;
 import dev.tasuki.library.ShippedFiles;
 import dev.tasuki.problem.NearestName;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class NewCommand extends TerminalCommand {
       throw wrongUsage("new.id", id);
     }
     Map<String, String> files =
-        from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", Starter.runbook(id));
+        from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
     for (String name : files.keySet()) {
       if (Files.exists(folder.resolve(name))) {
         throw new CliException(ExitCode.NO, text("new.exists", folder.resolve(name)));

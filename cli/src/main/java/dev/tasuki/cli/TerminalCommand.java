@@ -60,7 +60,7 @@ abstract class TerminalCommand implements Callable<Integer> {
 
   /** Runs a program that ends by itself in a JVM of its own, and gives its exit code. */
   final int work(Program program, String heap, List<String> arguments) {
-    JavaRoom room = new JavaRoom(terminal(), messages());
+    ChildJvm room = new ChildJvm(terminal(), messages());
     return room.await(room.work(program, heap, arguments));
   }
 }

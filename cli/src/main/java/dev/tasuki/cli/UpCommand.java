@@ -54,7 +54,7 @@ final class UpCommand extends TerminalCommand {
     if (temporal != null) {
       more.put("TASUKI_TEMPORAL_ADDRESS", temporal);
     }
-    JavaRoom rooms = new JavaRoom(terminal(), messages());
+    ChildJvm rooms = new ChildJvm(terminal(), messages());
     List<String> arguments = List.of("--config", config.toString());
     Process worker = rooms.serve(Program.WORKER, arguments, more);
     Process starter = rooms.serve(Program.STARTER, arguments, more);

@@ -211,8 +211,8 @@ final class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(HOUSE);
-    // Playground only sets the level of a logger of gRPC.
-    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(HOUSE.that(not(simpleName("Playground"))));
+    // TrialServer only sets the level of a logger of gRPC.
+    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(HOUSE.that(not(simpleName("TrialServer"))));
   }
 
   @Test

@@ -35,9 +35,9 @@ public final class QuestionMessage {
   private static final int RESERVE = 400;
 
   private final Messages messages;
-  private final Surroundings around;
+  private final MessageContext around;
 
-  public QuestionMessage(Messages messages, Surroundings around) {
+  public QuestionMessage(Messages messages, MessageContext around) {
     this.messages = messages;
     this.around = around;
   }

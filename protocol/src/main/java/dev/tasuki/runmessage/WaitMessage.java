@@ -21,9 +21,9 @@ public final class WaitMessage {
 
   private final Messages messages;
   private final Locale language;
-  private final Surroundings around;
+  private final MessageContext around;
 
-  public WaitMessage(Messages messages, Locale language, Surroundings around) {
+  public WaitMessage(Messages messages, Locale language, MessageContext around) {
     this.messages = messages;
     this.language = language;
     this.around = around;

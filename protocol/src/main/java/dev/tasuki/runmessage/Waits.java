@@ -14,9 +14,9 @@ import java.util.List;
 public final class Waits {
   private final Messages messages;
   private final WaitMessage texts;
-  private final Surroundings around;
+  private final MessageContext around;
 
-  public Waits(Messages messages, WaitMessage texts, Surroundings around) {
+  public Waits(Messages messages, WaitMessage texts, MessageContext around) {
     this.messages = messages;
     this.texts = texts;
     this.around = around;

@@ -28,7 +28,7 @@ final class FormText {
     String title =
         messages.text(
             "form", form.path(), TerminalText.line(Sentences.in(form.text(), messages.language())));
-    lines.add(Ink.WAITING.write(title, style.color()));
+    lines.add(TerminalColour.WAITING.write(title, style.color()));
     TextColumns table = new TextColumns();
     for (Field field : form.fields()) {
       table.row(

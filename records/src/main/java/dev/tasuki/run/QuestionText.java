@@ -28,7 +28,7 @@ final class QuestionText {
   List<String> lines(RunView view, Question question) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        Ink.WAITING.write(
+        TerminalColour.WAITING.write(
             messages.text("question", question.gate(), TerminalText.line(question.ask())),
             style.color()));
     for (PlannedStep step : question.steps()) {
@@ -158,6 +158,6 @@ final class QuestionText {
   }
 
   private Cell label(String key) {
-    return new Cell(messages.text(key), Ink.BOLD);
+    return new Cell(messages.text(key), TerminalColour.BOLD);
   }
 }

@@ -93,12 +93,12 @@ public final class RunText {
       lines.addAll(held(view, held));
     }
     lines.add("");
-    lines.add(Ink.BOLD.write(messages.text("steps"), style.color()));
+    lines.add(TerminalColour.BOLD.write(messages.text("steps"), style.color()));
     lines.addAll(steps(view, now));
-    lines.addAll(new BesideText(style, messages).lines(view, at -> clock(view, at)));
+    lines.addAll(new RunExtrasText(style, messages).lines(view, at -> clock(view, at)));
     if (!view.notes().isEmpty()) {
       lines.add("");
-      lines.add(Ink.BOLD.write(messages.text("notes"), style.color()));
+      lines.add(TerminalColour.BOLD.write(messages.text("notes"), style.color()));
       view.notes().forEach(note -> lines.add(INDENT + said(note)));
     }
     return String.join("\n", lines) + "\n";
@@ -113,7 +113,7 @@ public final class RunText {
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
-        Ink.BOLD.write(TerminalText.line(view.title()), style.color())
+        TerminalColour.BOLD.write(TerminalText.line(view.title()), style.color())
             + INDENT
             + ink(view.state()).write("[" + state + "]", style.color()));
     lines.add(
@@ -152,13 +152,14 @@ public final class RunText {
   }
 
   private Cell label(String key) {
-    return new Cell(messages.text(key), Ink.BOLD);
+    return new Cell(messages.text(key), TerminalColour.BOLD);
   }
 
   private Cell wrong(RunView view) {
     return view.wrong().isEmpty()
         ? Cell.of(messages.text("wrong.nothing"))
-        : new Cell(TerminalText.line(Sentences.wrong(view.wrong(), style.language())), Ink.BAD);
+        : new Cell(
+            TerminalText.line(Sentences.wrong(view.wrong(), style.language())), TerminalColour.BAD);
   }
 
   private String change(RunView view, Change change) {
@@ -205,7 +206,7 @@ public final class RunText {
   private List<String> held(RunView view, Held held) {
     List<String> lines = new ArrayList<>();
     String title = messages.text("held", held.path(), clock(view, held.since()), held.code());
-    lines.add(Ink.BAD.write(title, style.color()));
+    lines.add(TerminalColour.BAD.write(title, style.color()));
     lines.add(INDENT + said(held.why()));
     if (held.unknown()) {
       lines.add(INDENT + messages.text("held.unknown"));
@@ -245,7 +246,7 @@ public final class RunText {
               mark(step.state()) + " " + messages.text("step." + step.state().word()),
               ink(step.state())),
           Cell.of(indent + (title.isEmpty() ? last : title)),
-          new Cell(step.action().isEmpty() ? "" : step.action(), Ink.FAINT),
+          new Cell(step.action().isEmpty() ? "" : step.action(), TerminalColour.FAINT),
           Cell.of(step.started().map(at -> clock(view, at)).orElse("")),
           Cell.of(took(step, now)),
           Cell.of(detail(view, step)));
@@ -307,22 +308,22 @@ public final class RunText {
     return number < 10 ? "0" + number : Long.toString(number);
   }
 
-  private static Ink ink(RunState state) {
+  private static TerminalColour ink(RunState state) {
     return switch (state) {
-      case RUNNING, UNDOING -> Ink.BUSY;
-      case WAITING, PAUSED -> Ink.WAITING;
-      case DONE, NO_ACTION, HANDED_OVER -> Ink.GOOD;
-      case HELD, REFUSED, FAILED, DENIED, ABORTED -> Ink.BAD;
+      case RUNNING, UNDOING -> TerminalColour.BUSY;
+      case WAITING, PAUSED -> TerminalColour.WAITING;
+      case DONE, NO_ACTION, HANDED_OVER -> TerminalColour.GOOD;
+      case HELD, REFUSED, FAILED, DENIED, ABORTED -> TerminalColour.BAD;
     };
   }
 
-  private static Ink ink(StepState state) {
+  private static TerminalColour ink(StepState state) {
     return switch (state) {
-      case PENDING, SKIPPED, NOT_RUN -> Ink.FAINT;
-      case WAITING -> Ink.WAITING;
-      case RUNNING -> Ink.BUSY;
-      case DONE -> Ink.GOOD;
-      case FAILED, TIMED_OUT, DENIED, UNKNOWN, HELD -> Ink.BAD;
+      case PENDING, SKIPPED, NOT_RUN -> TerminalColour.FAINT;
+      case WAITING -> TerminalColour.WAITING;
+      case RUNNING -> TerminalColour.BUSY;
+      case DONE -> TerminalColour.GOOD;
+      case FAILED, TIMED_OUT, DENIED, UNKNOWN, HELD -> TerminalColour.BAD;
     };
   }
 

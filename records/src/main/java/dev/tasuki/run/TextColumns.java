@@ -9,9 +9,9 @@ final class TextColumns {
 
   private final List<List<Cell>> rows = new ArrayList<>();
 
-  record Cell(String text, Ink ink) {
+  record Cell(String text, TerminalColour ink) {
     static Cell of(String text) {
-      return new Cell(text, Ink.PLAIN);
+      return new Cell(text, TerminalColour.PLAIN);
     }
   }
 

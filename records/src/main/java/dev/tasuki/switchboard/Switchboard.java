@@ -24,7 +24,7 @@ import java.util.Optional;
 public record Switchboard(
     int revision,
     Instant begun,
-    List<Line> lines,
+    List<PauseEntry> lines,
     List<Signed<FreezeRecord>> freezes,
     List<Signed<FreezeRecord>> lifts) {
   /** The name of what nobody signed: the record before this one was lost. */
@@ -56,18 +56,18 @@ public record Switchboard(
     return new Switchboard(
         Math.toIntExact(now.getEpochSecond() / 60),
         now,
-        List.of(new Line(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
+        List.of(new PauseEntry(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
         List.of(),
         List.of());
   }
 
   /** What is paused, in the order of {@link #lines}. */
   public List<Pause> paused() {
-    return lines.stream().filter(Line::open).map(this::shown).toList();
+    return lines.stream().filter(PauseEntry::open).map(this::shown).toList();
   }
 
   /** What is known of one thing. */
-  public Optional<Line> line(SwitchScope scope, String name) {
+  public Optional<PauseEntry> line(SwitchScope scope, String name) {
     return lines.stream()
         .filter(line -> line.scope() == scope && line.name().equals(name))
         .findFirst();
@@ -75,10 +75,10 @@ public record Switchboard(
 
   /** The same thing, if it is paused. */
   public Optional<Pause> pause(SwitchScope scope, String name) {
-    return line(scope, name).filter(Line::open).map(this::shown);
+    return line(scope, name).filter(PauseEntry::open).map(this::shown);
   }
 
-  private Pause shown(Line line) {
+  private Pause shown(PauseEntry line) {
     return line.pause()
         .map(Signed::body)
         .map(
@@ -100,8 +100,8 @@ public record Switchboard(
    * @throws RunbookException saying what is wrong with it
    */
   public void check(SwitchRecord order) {
-    Optional<Line> known = line(order.scope(), order.name());
-    Optional<Line> open = known.filter(Line::open);
+    Optional<PauseEntry> known = line(order.scope(), order.name());
+    Optional<PauseEntry> open = known.filter(PauseEntry::open);
     known
         .flatMap(Switchboard::last)
         .filter(last -> !order.at().isAfter(last.at()))
@@ -119,13 +119,13 @@ public record Switchboard(
     }
   }
 
-  private static Optional<SwitchRecord> last(Line line) {
+  private static Optional<SwitchRecord> last(PauseEntry line) {
     return line.resumes().isEmpty()
         ? line.pause().map(Signed::body)
         : Optional.of(line.resumes().getLast().body());
   }
 
-  private void checkPause(SwitchRecord order, Optional<Line> open) {
+  private void checkPause(SwitchRecord order, Optional<PauseEntry> open) {
     if (order.reason().isBlank()) {
       throw new RunbookException(
           RunbookError.REASON_MISSING, "to pause needs a reason; say why in one sentence");
@@ -142,7 +142,7 @@ public record Switchboard(
     }
   }
 
-  private void checkResume(SwitchRecord order, Optional<Line> open) {
+  private void checkResume(SwitchRecord order, Optional<PauseEntry> open) {
     if (open.isEmpty()) {
       List<String> paused = paused().stream().map(Pause::inWords).toList();
       throw new RunbookException(
@@ -165,16 +165,16 @@ public record Switchboard(
   /** The board after an order that {@link #check} let pass. */
   public Switchboard with(Signed<SwitchRecord> order) {
     SwitchRecord body = order.body();
-    Optional<Line> before = line(body.scope(), body.name());
-    Line after =
+    Optional<PauseEntry> before = line(body.scope(), body.name());
+    PauseEntry after =
         before
             .filter(_ -> !body.paused())
             .map(line -> line.resumed(order))
-            .orElseGet(() -> Line.paused(order));
-    List<Line> next = new ArrayList<>(lines);
+            .orElseGet(() -> PauseEntry.paused(order));
+    List<PauseEntry> next = new ArrayList<>(lines);
     before.ifPresent(next::remove);
     next.add(after);
-    List<Line> resumed = next.stream().filter(line -> !line.open()).toList();
+    List<PauseEntry> resumed = next.stream().filter(line -> !line.open()).toList();
     resumed.stream().limit(Math.max(0, resumed.size() - RESUMED)).forEach(next::remove);
     return new Switchboard(revision + 1, begun, next, freezes, lifts);
   }

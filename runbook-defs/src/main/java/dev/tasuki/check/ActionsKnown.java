@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.RunbookError;
@@ -13,7 +13,7 @@ import java.util.Optional;
 final class ActionsKnown implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         check(subject, node, action.action(), "action");
         action.probe().ifPresent(probe -> check(subject, node, probe.action(), "probe", "action"));
@@ -21,7 +21,7 @@ final class ActionsKnown implements Rule {
     }
   }
 
-  private static void check(Subject subject, Spot node, String name, String... path) {
+  private static void check(Subject subject, PlacedStep node, String name, String... path) {
     Place place = subject.sources().place(node.step(), path);
     Optional<ActionContract<?, ?>> contract = subject.catalogue().find(name);
     if (contract.isEmpty()) {
@@ -38,7 +38,7 @@ final class ActionsKnown implements Rule {
     TargetKind given = subject.definition().target();
     // Another target than the run's is known when it runs.
     boolean elsewhere =
-        node.outwards().stream().anyMatch(spot -> spot.step().cover().target().isPresent());
+        node.outwards().stream().anyMatch(placed -> placed.step().cover().target().isPresent());
     if (subject.kind() == FileKind.RUNBOOK && !elsewhere && !fits(needed, given)) {
       subject.error(
           RunbookError.INPUT_INVALID,

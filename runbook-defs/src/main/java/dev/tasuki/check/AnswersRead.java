@@ -39,7 +39,7 @@ final class AnswersRead {
 
   private static String step(WrittenExpression expression, ExpressionTree answer) {
     if (answer instanceof ExpressionTree.Name name && name.name().equals("result")) {
-      return expression.scope().reader().map(reader -> reader.spot().step().name()).orElse("");
+      return expression.scope().reader().map(reader -> reader.placed().step().name()).orElse("");
     }
     boolean named =
         answer instanceof ExpressionTree.Field field

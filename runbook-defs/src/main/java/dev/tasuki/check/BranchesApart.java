@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.HashMap;
 import java.util.List;
@@ -16,22 +16,22 @@ import java.util.TreeMap;
 /** What runs at the same time changes different things. */
 final class BranchesApart implements Rule {
   /** Something that branches of one {@code parallel} could both do. */
-  private record Meeting(Spot parallel, String key) {}
+  private record Meeting(PlacedStep parallel, String key) {}
 
-  private record Branch(int part, Spot first) {}
+  private record Branch(int part, PlacedStep first) {}
 
   @Override
   public void check(Subject subject) {
     Map<Meeting, Branch> changes = new HashMap<>();
     Map<Meeting, Branch> locks = new HashMap<>();
-    for (Spot node : subject.body()) {
+    for (PlacedStep node : subject.body()) {
       if (node.step() instanceof Step.Action action) {
         target(subject, action).ifPresent(key -> change(subject, changes, key, node));
       }
       for (Template lock : node.step().cover().allLocks()) {
         lock(subject, locks, lock.text(), node);
       }
-      for (Spot loop : node.outwards()) {
+      for (PlacedStep loop : node.outwards()) {
         if (loop.step() instanceof Step.Loop turns && loop != node && turns.atMost() > 1) {
           turns(subject, loop, node);
         }
@@ -40,10 +40,10 @@ final class BranchesApart implements Rule {
   }
 
   /** The step of another branch of the innermost parallel that met the same key before. */
-  private static Optional<Spot> meet(Map<Meeting, Branch> met, String key, Spot node) {
-    Optional<Spot> other = Optional.empty();
-    Spot inner = node;
-    for (Spot around : node.outwards().subList(1, node.outwards().size())) {
+  private static Optional<PlacedStep> meet(Map<Meeting, Branch> met, String key, PlacedStep node) {
+    Optional<PlacedStep> other = Optional.empty();
+    PlacedStep inner = node;
+    for (PlacedStep around : node.outwards().subList(1, node.outwards().size())) {
       if (around.step() instanceof Step.Parallel && !turnsInside(around, node)) {
         int part = inner.slot().part();
         Branch first = met.putIfAbsent(new Meeting(around, key), new Branch(part, node));
@@ -90,7 +90,8 @@ final class BranchesApart implements Rule {
     return named;
   }
 
-  private static void change(Subject subject, Map<Meeting, Branch> met, String key, Spot node) {
+  private static void change(
+      Subject subject, Map<Meeting, Branch> met, String key, PlacedStep node) {
     meet(met, key, node)
         .ifPresent(
             other ->
@@ -102,7 +103,8 @@ final class BranchesApart implements Rule {
                     "put the one after the other, in one branch"));
   }
 
-  private static void lock(Subject subject, Map<Meeting, Branch> met, String lock, Spot node) {
+  private static void lock(
+      Subject subject, Map<Meeting, Branch> met, String lock, PlacedStep node) {
     meet(met, lock, node)
         .ifPresent(
             other ->
@@ -115,11 +117,11 @@ final class BranchesApart implements Rule {
   }
 
   /** An item of a loop in the one branch may be named as one in the other, and be another thing. */
-  private static boolean turnsInside(Spot parallel, Spot node) {
+  private static boolean turnsInside(PlacedStep parallel, PlacedStep node) {
     return Outline.loops(node).stream().anyMatch(loop -> loop != parallel && loop.within(parallel));
   }
 
-  private static void turns(Subject subject, Spot loop, Spot node) {
+  private static void turns(Subject subject, PlacedStep loop, PlacedStep node) {
     if (node.step() instanceof Step.Action action && subject.changes(action)) {
       SortedMap<String, Object> named = targets(subject, action);
       if (!named.isEmpty() && !Dependence.onTurns(subject.program(), named, node, loop)) {

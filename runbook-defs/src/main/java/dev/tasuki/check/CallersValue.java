@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.Place;
 import java.util.Optional;
 
@@ -14,10 +14,10 @@ final class CallersValue {
   private CallersValue() {}
 
   /** The place in the file that runs the outermost of these blocks; empty outside of blocks. */
-  static Optional<Place> place(Subject subject, Spot node, String written) {
+  static Optional<Place> place(Subject subject, PlacedStep node, String written) {
     Optional<Place> place = Optional.empty();
     Optional<String> parameter = parameter(written);
-    Optional<Spot> frame = Outline.block(node);
+    Optional<PlacedStep> frame = Outline.block(node);
     while (parameter.isPresent()
         && frame.isPresent()
         && frame.get().step() instanceof Step.Block block) {

@@ -105,7 +105,7 @@ public final class CheckedRunbook {
       while (!open.isEmpty()) {
         Outline outline = open.removeFirst();
         take(outline.whole().step());
-        outline.spots().forEach(spot -> take(spot.step()));
+        outline.placedSteps().forEach(placed -> take(placed.step()));
       }
     }
 

@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.definition.ChildMode;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 
 /**
@@ -13,8 +13,8 @@ import dev.tasuki.problem.RunbookError;
 final class ChildrenNamed implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot spot : subject.written()) {
-      if (spot.step() instanceof Step.Run run
+    for (PlacedStep placed : subject.written()) {
+      if (placed.step() instanceof Step.Run run
           && TemplateText.parse(run.runbook().text()).literal().isEmpty()
           && run.mode().filter(mode -> mode == ChildMode.DIAGNOSE).isPresent()) {
         subject.warning(

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.ExpressionTree;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Field;
 import dev.tasuki.type.ValueType.Structure;
@@ -164,7 +164,7 @@ final class CloserTypes {
         case "result" ->
             scope
                 .reader()
-                .filter(reader -> custom(reader.spot().step()))
+                .filter(reader -> custom(reader.placed().step()))
                 .map(_ -> customAnswer(name.type()))
                 .orElse(name.type());
         default -> name.type();
@@ -202,7 +202,7 @@ final class CloserTypes {
         return program
             .names()
             .step(field.name(), scope.frame())
-            .filter(spot -> custom(spot.step()))
+            .filter(placed -> custom(placed.step()))
             .map(_ -> customAnswer(Assignable.plain(field.type())));
       }
       return definitionOf(scope, field).flatMap(CloserTypes.this::type);
@@ -314,33 +314,33 @@ final class CloserTypes {
           .names()
           .variable(field.name(), scope.frame())
           .flatMap(
-              spot ->
-                  spot.step() instanceof Step.Set set
-                      ? given(set.values(), field.name(), program.scopes().of(spot))
+              placed ->
+                  placed.step() instanceof Step.Set set
+                      ? given(set.values(), field.name(), program.scopes().of(placed))
                       : Optional.empty());
     }
     if (field.of() instanceof ExpressionTree.Name root && root.name().equals("result")) {
       // Where something is kept, conditions see that; what is kept sees the whole answer.
       return root.type() instanceof Structure kept && kept.name().startsWith(Outputs.OUTPUT)
-          ? scope.reader().flatMap(reader -> ofStep(reader.spot(), field.name()))
+          ? scope.reader().flatMap(reader -> ofStep(reader.placed(), field.name()))
           : Optional.empty();
     }
     return field.of() instanceof ExpressionTree.Field step && isStep(step)
         ? program
             .names()
             .step(step.name(), scope.frame())
-            .flatMap(spot -> ofStep(spot, field.name()))
+            .flatMap(placed -> ofStep(placed, field.name()))
         : Optional.empty();
   }
 
-  private Optional<Definition> ofStep(Spot spot, String name) {
-    return switch (spot.step()) {
+  private Optional<Definition> ofStep(PlacedStep placed, String name) {
+    return switch (placed.step()) {
       case Step.Action action ->
           given(
               action.keep(),
               name,
-              program.scopes().ofResult(spot, program.scopes().outputs().answer(action)));
-      case Step.Block block -> given(block.outputs(), name, program.scopes().atEnd(spot));
+              program.scopes().ofResult(placed, program.scopes().outputs().answer(action)));
+      case Step.Block block -> given(block.outputs(), name, program.scopes().atEnd(placed));
       default -> Optional.empty();
     };
   }

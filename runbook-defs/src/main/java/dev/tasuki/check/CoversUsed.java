@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
 
@@ -14,20 +14,20 @@ final class CoversUsed implements Rule {
     if (subject.hasErrors()) {
       return;
     }
-    Spot whole = subject.outline().whole();
+    PlacedStep whole = subject.outline().whole();
     check(subject, whole, subject.definition(), subject.definition().cover());
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       check(subject, node, node.step(), node.step().cover());
     }
   }
 
-  private static void check(Subject subject, Spot around, Object part, Cover cover) {
+  private static void check(Subject subject, PlacedStep around, Object part, Cover cover) {
     if (cover.guards().isEmpty() && cover.allLocks().isEmpty()) {
       return;
     }
-    List<Spot> inside =
-        subject.outline().spots().stream().filter(spot -> spot.within(around)).toList();
-    boolean childs = inside.stream().anyMatch(spot -> spot.step() instanceof Step.Run);
+    List<PlacedStep> inside =
+        subject.outline().placedSteps().stream().filter(placed -> placed.within(around)).toList();
+    boolean childs = inside.stream().anyMatch(placed -> placed.step() instanceof Step.Run);
     if (!cover.guards().isEmpty() && around.unwinding()) {
       subject.warning(
           RunbookError.UNUSED,
@@ -36,7 +36,7 @@ final class CoversUsed implements Rule {
           "write a read and an \"assert\" before this step");
     } else if (!cover.guards().isEmpty()
         && !childs
-        && inside.stream().noneMatch(spot -> subject.risks(spot.step(), Risk.DISRUPTIVE))) {
+        && inside.stream().noneMatch(placed -> subject.risks(placed.step(), Risk.DISRUPTIVE))) {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(part, "guards"),
@@ -45,7 +45,7 @@ final class CoversUsed implements Rule {
     }
     if (!cover.allLocks().isEmpty()
         && !childs
-        && inside.stream().noneMatch(spot -> subject.changes(spot.step()))) {
+        && inside.stream().noneMatch(placed -> subject.changes(placed.step()))) {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(part, "lock"),

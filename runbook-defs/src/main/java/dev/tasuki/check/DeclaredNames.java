@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +15,18 @@ import java.util.stream.Stream;
  * it.
  */
 final class DeclaredNames {
-  private record Named(Spot spot, Optional<Spot> frame) {}
+  private record Named(PlacedStep placed, Optional<PlacedStep> frame) {}
 
   private final Map<String, List<Named>> steps = new TreeMap<>();
   private final Map<String, List<Named>> variables = new TreeMap<>();
 
   DeclaredNames(Outline outline) {
-    for (Spot spot : outline.spots()) {
-      Named named = new Named(spot, Outline.block(spot));
-      if (spot.step().head().named()) {
-        steps.computeIfAbsent(spot.step().name(), name -> new ArrayList<>()).add(named);
+    for (PlacedStep placed : outline.placedSteps()) {
+      Named named = new Named(placed, Outline.block(placed));
+      if (placed.step().head().named()) {
+        steps.computeIfAbsent(placed.step().name(), name -> new ArrayList<>()).add(named);
       }
-      if (spot.step() instanceof Step.Set set) {
+      if (placed.step() instanceof Step.Set set) {
         set.values()
             .keySet()
             .forEach(name -> variables.computeIfAbsent(name, n -> new ArrayList<>()).add(named));
@@ -34,37 +34,37 @@ final class DeclaredNames {
     }
   }
 
-  static boolean isFrame(Spot spot) {
-    return spot.step() instanceof Step.Block;
+  static boolean isFrame(PlacedStep placed) {
+    return placed.step() instanceof Step.Block;
   }
 
   /** The step of this id in this frame; empty for that of the file itself. */
-  Optional<Spot> step(String id, Optional<Spot> frame) {
+  Optional<PlacedStep> step(String id, Optional<PlacedStep> frame) {
     return find(steps, id, frame);
   }
 
   /** The step that sets this variable. */
-  Optional<Spot> variable(String name, Optional<Spot> frame) {
+  Optional<PlacedStep> variable(String name, Optional<PlacedStep> frame) {
     return find(variables, name, frame);
   }
 
-  private static Optional<Spot> find(
-      Map<String, List<Named>> all, String name, Optional<Spot> frame) {
+  private static Optional<PlacedStep> find(
+      Map<String, List<Named>> all, String name, Optional<PlacedStep> frame) {
     return all.getOrDefault(name, List.of()).stream()
         .filter(named -> named.frame().equals(frame))
-        .map(Named::spot)
+        .map(Named::placed)
         .findFirst();
   }
 
-  List<String> stepsOf(Optional<Spot> frame) {
+  List<String> stepsOf(Optional<PlacedStep> frame) {
     return of(steps, frame).toList();
   }
 
-  List<String> variablesOf(Optional<Spot> frame) {
+  List<String> variablesOf(Optional<PlacedStep> frame) {
     return of(variables, frame).toList();
   }
 
-  private static Stream<String> of(Map<String, List<Named>> all, Optional<Spot> frame) {
+  private static Stream<String> of(Map<String, List<Named>> all, Optional<PlacedStep> frame) {
     return all.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(one -> one.frame().equals(frame)))
         .map(Map.Entry::getKey);

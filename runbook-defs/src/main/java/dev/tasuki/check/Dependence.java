@@ -5,7 +5,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -16,36 +16,37 @@ import java.util.SortedSet;
  * loops and parameters of blocks.
  */
 final class Dependence {
-  private record Seen(Spot reader, Reference reference) {}
+  private record Seen(PlacedStep reader, Reference reference) {}
 
   private final TypedDefinition program;
-  private final Spot inside;
+  private final PlacedStep inside;
   private final boolean items;
   private final Set<Seen> seen = new HashSet<>();
 
-  private Dependence(TypedDefinition program, Spot inside, boolean items) {
+  private Dependence(TypedDefinition program, PlacedStep inside, boolean items) {
     this.program = program;
     this.inside = inside;
     this.items = items;
   }
 
   /** The step inside {@code around} after which a value of {@code reader} is first known. */
-  static Optional<Spot> onSteps(
-      TypedDefinition program, Object jsonTree, Spot reader, Spot around) {
+  static Optional<PlacedStep> onSteps(
+      TypedDefinition program, Object jsonTree, PlacedStep reader, PlacedStep around) {
     return new Dependence(program, around, false).of(References.ofTemplates(jsonTree), reader);
   }
 
   /** Whether a value is another one for each turn of a loop. */
-  static boolean onTurns(TypedDefinition program, Object jsonTree, Spot reader, Spot loop) {
+  static boolean onTurns(
+      TypedDefinition program, Object jsonTree, PlacedStep reader, PlacedStep loop) {
     return new Dependence(program, loop, true)
         .of(References.ofTemplates(jsonTree), reader)
         .isPresent();
   }
 
-  private Optional<Spot> of(SortedSet<Reference> references, Spot reader) {
+  private Optional<PlacedStep> of(SortedSet<Reference> references, PlacedStep reader) {
     for (Reference reference : references) {
       if (seen.add(new Seen(reader, reference))) {
-        Optional<Spot> found = one(reference, reader);
+        Optional<PlacedStep> found = one(reference, reader);
         if (found.isPresent()) {
           return found;
         }
@@ -54,8 +55,8 @@ final class Dependence {
     return Optional.empty();
   }
 
-  private Optional<Spot> one(Reference reference, Spot reader) {
-    Optional<Spot> frame = Outline.block(reader);
+  private Optional<PlacedStep> one(Reference reference, PlacedStep reader) {
+    Optional<PlacedStep> frame = Outline.block(reader);
     return switch (reference.root()) {
       case "steps", "state", "failure" ->
           program
@@ -74,18 +75,18 @@ final class Dependence {
     };
   }
 
-  private Optional<Spot> variable(Spot set, String name) {
+  private Optional<PlacedStep> variable(PlacedStep set, String name) {
     Expression value = set.step() instanceof Step.Set values ? values.values().get(name) : null;
     return value == null ? Optional.empty() : of(References.of(value.text()), set);
   }
 
-  private Optional<Spot> given(Spot block, String name) {
+  private Optional<PlacedStep> given(PlacedStep block, String name) {
     Object value = block.step() instanceof Step.Block use ? use.with().get(name) : null;
     return value == null ? Optional.empty() : of(References.ofTemplates(value), block);
   }
 
-  private Optional<Spot> item(String name, Spot reader) {
-    for (Spot loop : Outline.loops(reader)) {
+  private Optional<PlacedStep> item(String name, PlacedStep reader) {
+    for (PlacedStep loop : Outline.loops(reader)) {
       if (loop.step() instanceof Step.Loop turns
           && turns.as().equals(name)
           && loop.within(inside)) {

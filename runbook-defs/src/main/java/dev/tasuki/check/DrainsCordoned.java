@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,15 +22,15 @@ final class DrainsCordoned implements Rule {
     if (subject.hasErrors()) {
       return;
     }
-    for (Spot node : subject.body()) {
+    for (PlacedStep node : subject.body()) {
       if (node.step() instanceof Step.Action action
           && action.action().equals(DRAIN)
           && subject.body().stream()
-              .filter(spot -> StepOrder.follows(node, spot))
+              .filter(placed -> StepOrder.follows(node, placed))
               .noneMatch(
-                  spot ->
-                      cordons(subject, spot.step(), action)
-                          && !liftedBetween(subject, spot, node, action))
+                  placed ->
+                      cordons(subject, placed.step(), action)
+                          && !liftedBetween(subject, placed, node, action))
           // Who reads whether the node is cordoned has it done elsewhere.
           && !subject.answersRead().anywhere("unschedulable")) {
         subject.warning(
@@ -60,10 +60,10 @@ final class DrainsCordoned implements Rule {
   }
 
   private static boolean cordons(RunbookDefinition child) {
-    return Outline.of(child).spots().stream()
+    return Outline.of(child).placedSteps().stream()
         .anyMatch(
-            spot ->
-                spot.step() instanceof Step.Action action
+            placed ->
+                placed.step() instanceof Step.Action action
                     && (action.action().equals(CORDON) || writesNodes(action)));
   }
 
@@ -86,16 +86,17 @@ final class DrainsCordoned implements Rule {
     return !node.contains("${") || node.matches("\\$\\{\\s*params\\.\\w+\\s*}");
   }
 
-  private static boolean liftedBetween(Subject subject, Spot cordon, Spot node, Step.Action drain) {
+  private static boolean liftedBetween(
+      Subject subject, PlacedStep cordon, PlacedStep node, Step.Action drain) {
     return subject.body().stream()
         .anyMatch(
-            spot ->
-                spot.step() instanceof Step.Action action
+            placed ->
+                placed.step() instanceof Step.Action action
                     && action.action().equals(UNCORDON)
                     && Objects.equals(action.with().get(NODE), drain.with().get(NODE))
-                    && !spot.mayNotRun()
-                    && !spot.unwinding()
-                    && StepOrder.follows(spot, cordon)
-                    && StepOrder.follows(node, spot));
+                    && !placed.mayNotRun()
+                    && !placed.unwinding()
+                    && StepOrder.follows(placed, cordon)
+                    && StepOrder.follows(node, placed));
   }
 }

@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.type.ValueType;
@@ -17,7 +17,7 @@ final class DurationsBounded implements Rule {
 
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       switch (node.step()) {
         case Step.Action _ -> {
           check(subject, node, SECOND, "timeout");
@@ -34,7 +34,7 @@ final class DurationsBounded implements Rule {
     }
   }
 
-  private static void check(Subject subject, Spot node, Duration least, String... path) {
+  private static void check(Subject subject, PlacedStep node, Duration least, String... path) {
     Optional<Scalar> written = subject.sources().scalar(node.step(), path);
     String key = path[path.length - 1];
     if (written.isEmpty()) {

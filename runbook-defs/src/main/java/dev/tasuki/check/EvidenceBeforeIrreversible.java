@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
 import java.util.Optional;
@@ -11,20 +11,21 @@ import java.util.Optional;
 final class EvidenceBeforeIrreversible implements Rule {
   @Override
   public void check(Subject subject) {
-    List<Spot> sealing = subject.body().stream().filter(EvidenceBeforeIrreversible::seals).toList();
-    for (Spot node : subject.outline().spots()) {
+    List<PlacedStep> sealing =
+        subject.body().stream().filter(EvidenceBeforeIrreversible::seals).toList();
+    for (PlacedStep node : subject.outline().placedSteps()) {
       if (subject.risks(node.step(), Risk.IRREVERSIBLE)
-          && sealing.stream().noneMatch(spot -> StepOrder.surelyBefore(spot, node))) {
-        Optional<Spot> unsure =
-            sealing.stream().filter(spot -> StepOrder.follows(node, spot)).findFirst();
+          && sealing.stream().noneMatch(placed -> StepOrder.surelyBefore(placed, node))) {
+        Optional<PlacedStep> unsure =
+            sealing.stream().filter(placed -> StepOrder.follows(node, placed)).findFirst();
         subject.error(
             RunbookError.EVIDENCE_MISSING,
             subject.sources().place(node.step(), "action"),
             unsure
                 .map(
-                    spot ->
+                    placed ->
                         "the step \"%s\" is irreversible, and \"%s\", which seals evidence before it, may not have run"
-                            .formatted(node.step().name(), spot.step().name()))
+                            .formatted(node.step().name(), placed.step().name()))
                 .orElse(
                     "the step \"%s\" is irreversible, and nothing before it seals evidence"
                         .formatted(node.step().name())),
@@ -33,7 +34,7 @@ final class EvidenceBeforeIrreversible implements Rule {
     }
   }
 
-  private static boolean seals(Spot spot) {
-    return spot.step() instanceof Step.Action action && action.evidence().isPresent();
+  private static boolean seals(PlacedStep placed) {
+    return placed.step() instanceof Step.Action action && action.evidence().isPresent();
   }
 }

@@ -4,7 +4,7 @@ import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
@@ -22,7 +22,7 @@ final class ExpressionsFit implements Rule {
     subject.written().forEach(node -> new OneStep(subject, node).check());
     RunbookDefinition definition = subject.definition();
     Part top = new Part(subject, definition);
-    Spot whole = subject.outline().whole();
+    PlacedStep whole = subject.outline().whole();
     top.cover(definition.cover(), subject.scopes().of(whole));
     definition
         .outputs()
@@ -30,7 +30,7 @@ final class ExpressionsFit implements Rule {
         .forEach(name -> top.value(subject.scopes().atEnd(whole), "outputs", name));
   }
 
-  private record OneStep(Subject subject, Spot node) {
+  private record OneStep(Subject subject, PlacedStep node) {
     void check() {
       StepScopes scopes = subject.scopes();
       Scope scope = scopes.of(node);

@@ -115,10 +115,10 @@ public final class FilesChecker {
     judged.stream()
         .filter(file -> file.linked().kind() != FileKind.RUNBOOK)
         .flatMap(file -> file.problems().stream())
-        .forEach(problem -> seenAlone.add(spot(problem)));
+        .forEach(problem -> seenAlone.add(placeAndCode(problem)));
     for (Judged file : judged) {
       file.problems().stream()
-          .filter(problem -> isOwn(file, problem) || !seenAlone.contains(spot(problem)))
+          .filter(problem -> isOwn(file, problem) || !seenAlone.contains(placeAndCode(problem)))
           .map(problem -> isOwn(file, problem) ? problem : seenIn(file, problem))
           .forEach(problems::add);
     }
@@ -198,7 +198,7 @@ public final class FilesChecker {
     return problem.place().file().equals(file.source().file());
   }
 
-  private static String spot(Problem problem) {
+  private static String placeAndCode(Problem problem) {
     Place place = problem.place();
     return "%s:%d:%d:%s".formatted(place.file(), place.line(), place.column(), problem.code().id());
   }

@@ -2,8 +2,8 @@ package dev.tasuki.check;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Asked;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.AskedPeople;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
@@ -22,8 +22,8 @@ final class FormsAnswerable implements Rule {
 
   @Override
   public void check(Subject subject) {
-    for (Spot spot : subject.outline().spots()) {
-      List<String> asked = Asked.by(spot.step());
+    for (PlacedStep placed : subject.outline().placedSteps()) {
+      List<String> asked = AskedPeople.by(placed.step());
       if (!asked.isEmpty()
           && asked.stream().noneMatch(who -> who.contains("${"))
           && asked.stream().noneMatch(this::answers)) {
@@ -31,7 +31,7 @@ final class FormsAnswerable implements Rule {
             RunbookError.GATE_UNPASSABLE,
             subject
                 .sources()
-                .place(spot.step(), spot.step() instanceof Step.Ask ? "ask" : "with", "who"),
+                .place(placed.step(), placed.step() instanceof Step.Ask ? "ask" : "with", "who"),
             "nobody can answer this form: nobody is in the group %s"
                 .formatted(
                     String.join(" or ", asked.stream().map(FormsAnswerable::quoted).toList())),

@@ -1,14 +1,14 @@
 package dev.tasuki.check;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 
 /** A step of {@code disruptive} or higher has a gate, its own or one around it. */
 final class GateAroundDisruption implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.outline().spots()) {
+    for (PlacedStep node : subject.outline().placedSteps()) {
       subject
           .risk(node.step())
           .filter(risk -> risk.atLeast(Risk.DISRUPTIVE) && node.gated().isEmpty())

@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.Optional;
 
@@ -14,8 +14,8 @@ import java.util.Optional;
 final class GateTargetsKnown implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.body()) {
-      Optional<Spot> gate = node.gated();
+    for (PlacedStep node : subject.body()) {
+      Optional<PlacedStep> gate = node.gated();
       if (gate.isPresent()
           && node.step() instanceof Step.Action action
           && subject.changes(action)) {
@@ -27,7 +27,11 @@ final class GateTargetsKnown implements Rule {
   }
 
   private static void check(
-      Subject subject, Spot node, Step.Action action, ContractSchema schema, Spot gate) {
+      Subject subject,
+      PlacedStep node,
+      Step.Action action,
+      ContractSchema schema,
+      PlacedStep gate) {
     boolean all = subject.risks(action, Risk.DANGEROUS);
     for (ContractSchema.Input input : schema.inputs()) {
       Optional<Object> value = Optional.ofNullable(action.with().get(input.name()));

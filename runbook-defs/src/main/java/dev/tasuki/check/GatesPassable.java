@@ -5,7 +5,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.definition.Gate;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.DurationText;
@@ -39,10 +39,12 @@ final class GatesPassable implements Rule {
 
   @Override
   public void check(Subject subject) {
-    List<Spot> gated =
-        subject.outline().spots().stream().filter(spot -> spot.step().gate().isPresent()).toList();
+    List<PlacedStep> gated =
+        subject.outline().placedSteps().stream()
+            .filter(placed -> placed.step().gate().isPresent())
+            .toList();
     List<Unpassable> found = new ArrayList<>();
-    for (Spot node : gated) {
+    for (PlacedStep node : gated) {
       check(subject, node, node.step().gate().orElseThrow()).ifPresent(found::add);
     }
     boolean stays = shipped && found.stream().filter(Unpassable::everywhere).count() < gated.size();
@@ -56,11 +58,11 @@ final class GatesPassable implements Rule {
     }
   }
 
-  private Optional<Unpassable> check(Subject subject, Spot node, Gate gate) {
+  private Optional<Unpassable> check(Subject subject, PlacedStep node, Gate gate) {
     Risk risk =
-        subject.outline().spots().stream()
-            .filter(spot -> spot.within(node))
-            .flatMap(spot -> subject.risk(spot.step()).stream())
+        subject.outline().placedSteps().stream()
+            .filter(placed -> placed.within(node))
+            .flatMap(placed -> subject.risk(placed.step()).stream())
             .max(Comparator.naturalOrder())
             .orElse(Risk.READ);
     Place place = subject.sources().keyPlace(node.step(), "gate");
@@ -156,7 +158,7 @@ final class GatesPassable implements Rule {
         .orElse(List.of());
   }
 
-  private void groups(Subject subject, Spot node, Gate gate) {
+  private void groups(Subject subject, PlacedStep node, Gate gate) {
     for (int i = 0; i < gate.approvers().size(); i++) {
       String group = gate.approvers().get(i);
       if (!group.equals(OWNER)

@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.StepKind;
 import dev.tasuki.problem.RunbookError;
@@ -16,7 +16,7 @@ final class GuardsOnlyRead implements Rule {
       return;
     }
     boolean asserts = false;
-    for (Spot node : subject.outline().spots()) {
+    for (PlacedStep node : subject.outline().placedSteps()) {
       asserts |= node.step() instanceof Step.Assert;
       check(subject, node);
     }
@@ -29,7 +29,7 @@ final class GuardsOnlyRead implements Rule {
     }
   }
 
-  private static void check(Subject subject, Spot node) {
+  private static void check(Subject subject, PlacedStep node) {
     if (node.step() instanceof Step.Action action && subject.lasts(action)) {
       subject.error(
           RunbookError.GUARD_CHANGES,
@@ -37,7 +37,7 @@ final class GuardsOnlyRead implements Rule {
           "a guard only reads, but \"%s\" changes something".formatted(action.action()),
           "move it into the runbook, before what the guard covers");
     }
-    Optional<Spot> block = Outline.block(node);
+    Optional<PlacedStep> block = Outline.block(node);
     if (block.isPresent() && !StepKind.readsOnly(node.step())) {
       Step.Block run = (Step.Block) block.get().step();
       subject.error(

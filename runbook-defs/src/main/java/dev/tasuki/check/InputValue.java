@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.InputLimits;
 import dev.tasuki.catalogue.InputLimits.BrokenLimit;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
@@ -23,17 +23,21 @@ import java.util.Optional;
 /** Checks the value of one input, literal or template, against its type and bounds. */
 final class InputValue {
   private final Subject subject;
-  private final Spot node;
+  private final PlacedStep node;
   private final String action;
   private final ContractSchema.Input input;
   private final boolean isField;
 
-  InputValue(Subject subject, Spot node, String action, ContractSchema.Input input) {
+  InputValue(Subject subject, PlacedStep node, String action, ContractSchema.Input input) {
     this(subject, node, action, input, false);
   }
 
   private InputValue(
-      Subject subject, Spot node, String action, ContractSchema.Input input, boolean isField) {
+      Subject subject,
+      PlacedStep node,
+      String action,
+      ContractSchema.Input input,
+      boolean isField) {
     this.isField = isField;
     this.subject = subject;
     this.node = node;

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class InputsFit implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         new OneCall(subject, node, action.action(), action.with(), List.of()).check();
         action
@@ -38,7 +38,7 @@ final class InputsFit implements Rule {
 
   private record OneCall(
       Subject subject,
-      Spot node,
+      PlacedStep node,
       String action,
       SortedMap<String, Object> with,
       List<String> above) {

@@ -5,7 +5,7 @@ import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.Probe;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class KeysFitStep implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       needsId(subject, node);
       whileUnwinding(subject, node);
       switch (node.step()) {
@@ -28,7 +28,7 @@ final class KeysFitStep implements Rule {
     }
   }
 
-  private static void needsId(Subject subject, Spot node) {
+  private static void needsId(Subject subject, PlacedStep node) {
     Optional<String> what = Optional.of(whatNeedsId(subject, node.step()));
     what.filter(text -> !text.isEmpty() && !node.step().head().named() && !node.unwinding())
         .ifPresent(
@@ -55,7 +55,7 @@ final class KeysFitStep implements Rule {
     };
   }
 
-  private static void whileUnwinding(Subject subject, Spot node) {
+  private static void whileUnwinding(Subject subject, PlacedStep node) {
     if (!node.unwinding()) {
       return;
     }
@@ -129,7 +129,7 @@ final class KeysFitStep implements Rule {
     }
   }
 
-  private static void loop(Subject subject, Spot node, Step.Loop loop) {
+  private static void loop(Subject subject, PlacedStep node, Step.Loop loop) {
     boolean shadows =
         Outline.loops(node).stream()
             .anyMatch(around -> around.step() instanceof Step.Loop o && o.as().equals(loop.as()));

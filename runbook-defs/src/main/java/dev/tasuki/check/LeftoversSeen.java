@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.ValueType;
 import java.util.List;
@@ -20,7 +20,7 @@ final class LeftoversSeen implements Rule {
     if (subject.hasErrors()) {
       return;
     }
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action
           && subject.changes(action)
           && !node.unwinding()) {
@@ -29,7 +29,8 @@ final class LeftoversSeen implements Rule {
     }
   }
 
-  private static void check(Subject subject, Spot node, Step.Action action, ContractFacts facts) {
+  private static void check(
+      Subject subject, PlacedStep node, Step.Action action, ContractFacts facts) {
     for (ContractSchema.Output output : facts.schema().outputs()) {
       if (output.left().isEmpty()) {
         continue;
@@ -77,7 +78,7 @@ final class LeftoversSeen implements Rule {
   }
 
   /** To keep it is not to look at it. */
-  private static boolean keptIsRead(Subject subject, Spot node, List<String> kept) {
+  private static boolean keptIsRead(Subject subject, PlacedStep node, List<String> kept) {
     ValueType answer = subject.scopes().outputs().of(node).orElse(new ValueType.Dyn());
     return kept.stream()
         .anyMatch(name -> subject.answersRead().has(answer, name, node.step().name()));

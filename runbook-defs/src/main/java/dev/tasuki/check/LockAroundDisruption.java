@@ -1,16 +1,16 @@
 package dev.tasuki.check;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 
 /** A step of {@code disruptive} or higher has a lock, its own or one around it. */
 final class LockAroundDisruption implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.outline().spots()) {
+    for (PlacedStep node : subject.outline().placedSteps()) {
       boolean locked =
-          node.outwards().stream().anyMatch(spot -> !spot.step().cover().allLocks().isEmpty());
+          node.outwards().stream().anyMatch(placed -> !placed.step().cover().allLocks().isEmpty());
       if (subject.risks(node.step(), Risk.DISRUPTIVE) && !locked) {
         subject.error(
             RunbookError.LOCK_MISSING,

@@ -6,7 +6,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
@@ -25,9 +25,9 @@ final class NothingUnused implements Rule {
       return;
     }
     SortedSet<Reference> read = new TreeSet<>();
-    subject.written().forEach(spot -> read.addAll(StepReads.of(spot.step())));
-    for (Spot spot : subject.written()) {
-      if (spot.step() instanceof Step.Block block) {
+    subject.written().forEach(placed -> read.addAll(StepReads.of(placed.step())));
+    for (PlacedStep placed : subject.written()) {
+      if (placed.step() instanceof Step.Block block) {
         block.outputs().values().forEach(output -> read.addAll(References.of(output.text())));
       }
     }
@@ -42,17 +42,17 @@ final class NothingUnused implements Rule {
     for (Parameter parameter : subject.parameters(Optional.empty())) {
       unless(subject, read, "params", parameter.name(), parameter, "the parameter");
     }
-    List<Spot> written = subject.written();
+    List<PlacedStep> written = subject.written();
     for (int i = 0; i < written.size(); i++) {
-      Spot spot = written.get(i);
-      switch (spot.step()) {
+      PlacedStep placed = written.get(i);
+      switch (placed.step()) {
         case Step.Set set -> {
           for (String name : set.values().keySet()) {
             unless(subject, read, "vars", name, set, "the variable");
           }
         }
-        case Step.Loop loop -> item(subject, spot, loop, written.subList(i + 1, written.size()));
-        case Step.Action action -> answer(subject, spot, action, read);
+        case Step.Loop loop -> item(subject, placed, loop, written.subList(i + 1, written.size()));
+        case Step.Action action -> answer(subject, placed, action, read);
         case Step.Leaf _, Step.Composite _, Step.Block _ -> {}
       }
     }
@@ -77,10 +77,11 @@ final class NothingUnused implements Rule {
   }
 
   /** What stands inside a step follows it at once. */
-  private static void item(Subject subject, Spot spot, Step.Loop loop, List<Spot> after) {
+  private static void item(
+      Subject subject, PlacedStep placed, Step.Loop loop, List<PlacedStep> after) {
     boolean used =
         after.stream()
-            .takeWhile(inside -> inside.within(spot))
+            .takeWhile(inside -> inside.within(placed))
             .flatMap(inside -> StepReads.of(inside.step()).stream())
             .anyMatch(reference -> reference.root().equals(loop.as()));
     if (!used) {
@@ -94,7 +95,7 @@ final class NothingUnused implements Rule {
 
   /** A read is there for what it answers, waits for, or seals. */
   private static void answer(
-      Subject subject, Spot spot, Step.Action action, SortedSet<Reference> read) {
+      Subject subject, PlacedStep placed, Step.Action action, SortedSet<Reference> read) {
     boolean reads = subject.facts(action).isPresent() && !subject.changes(action);
     boolean works = action.waits() || action.evidence().isPresent();
     boolean named =
@@ -102,7 +103,7 @@ final class NothingUnused implements Rule {
             && (read.contains(new Reference("steps", action.name()))
                 || read.contains(new Reference("state", action.name()))
                 || read.contains(new Reference("failure", action.name())));
-    boolean inLoopOutput = Outline.loops(spot).stream().anyMatch(loop -> loopRead(loop, read));
+    boolean inLoopOutput = Outline.loops(placed).stream().anyMatch(loop -> loopRead(loop, read));
     if (reads && !works && !named && !inLoopOutput) {
       subject.warning(
           RunbookError.UNUSED,
@@ -115,7 +116,7 @@ final class NothingUnused implements Rule {
     }
   }
 
-  private static boolean loopRead(Spot loop, SortedSet<Reference> read) {
+  private static boolean loopRead(PlacedStep loop, SortedSet<Reference> read) {
     return loop.step().head().named() && read.contains(new Reference("steps", loop.step().name()));
   }
 }

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.Sources;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -15,18 +15,18 @@ import java.util.Set;
  * answers, risks and takes is only known in the caller's copy.
  */
 final class OpenBlocks {
-  private final Set<Spot> blocks = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<PlacedStep> blocks = Collections.newSetFromMap(new IdentityHashMap<>());
 
   OpenBlocks(TypedDefinition program, Sources sources) {
-    for (Spot spot : program.outline().spots()) {
-      if (spot.step() instanceof Step.Action action
+    for (PlacedStep placed : program.outline().placedSteps()) {
+      if (placed.step() instanceof Step.Action action
           && (isOpen(program, action) || isFilled(sources, action))) {
-        Outline.block(spot).ifPresent(blocks::add);
+        Outline.block(placed).ifPresent(blocks::add);
       }
     }
   }
 
-  boolean has(Spot block) {
+  boolean has(PlacedStep block) {
     return blocks.contains(block);
   }
 

@@ -8,7 +8,7 @@ import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Field;
@@ -32,10 +32,10 @@ final class Outputs {
 
   private final TypedDefinition program;
   private final StepScopes scopes;
-  private final IdentityHashMap<Spot, Optional<ValueType>> known = new IdentityHashMap<>();
-  private final IdentityHashMap<Spot, SortedMap<String, ValueType>> variables =
+  private final IdentityHashMap<PlacedStep, Optional<ValueType>> known = new IdentityHashMap<>();
+  private final IdentityHashMap<PlacedStep, SortedMap<String, ValueType>> variables =
       new IdentityHashMap<>();
-  private final IdentityHashMap<Spot, ValueType> items = new IdentityHashMap<>();
+  private final IdentityHashMap<PlacedStep, ValueType> items = new IdentityHashMap<>();
 
   Outputs(TypedDefinition program, StepScopes scopes) {
     this.program = program;
@@ -43,51 +43,51 @@ final class Outputs {
   }
 
   /** Finds out all that a step leaves behind, if all steps before it are known. */
-  void learn(Spot spot) {
-    if (spot.step() instanceof Step.Set set) {
-      set.values().keySet().forEach(name -> variable(spot, name));
+  void learn(PlacedStep placed) {
+    if (placed.step() instanceof Step.Set set) {
+      set.values().keySet().forEach(name -> variable(placed, name));
     }
-    if (spot.step() instanceof Step.Loop) {
-      item(spot);
+    if (placed.step() instanceof Step.Loop) {
+      item(placed);
     } else {
-      of(spot);
+      of(placed);
     }
   }
 
   /** The type of {@code steps.ID}; empty if this kind of step leaves nothing. */
-  Optional<ValueType> of(Spot spot) {
-    Optional<ValueType> type = known.get(spot);
+  Optional<ValueType> of(PlacedStep placed) {
+    Optional<ValueType> type = known.get(placed);
     if (type == null) {
-      type = find(spot).map(TypeSize::bounded);
-      known.put(spot, type);
+      type = find(placed).map(TypeSize::bounded);
+      known.put(placed, type);
     }
     return type;
   }
 
-  private Optional<ValueType> find(Spot spot) {
-    return switch (spot.step()) {
-      case Step.Action action -> Optional.of(action(spot, action));
-      case Step.Ask ask -> Optional.of(form(spot, ask));
-      case Step.Run run -> Optional.of(child(spot, run));
+  private Optional<ValueType> find(PlacedStep placed) {
+    return switch (placed.step()) {
+      case Step.Action action -> Optional.of(action(placed, action));
+      case Step.Ask ask -> Optional.of(form(placed, ask));
+      case Step.Run run -> Optional.of(child(placed, run));
       case Step.Block block ->
           block.outputs().isEmpty()
               ? Optional.empty()
-              : Optional.of(record(spot, block.outputs(), scopes.atEnd(spot)));
-      case Step.Loop _ -> Optional.of(new ValueType.Listing(turn(spot)));
+              : Optional.of(record(placed, block.outputs(), scopes.atEnd(placed)));
+      case Step.Loop _ -> Optional.of(new ValueType.Listing(turn(placed)));
       case Step.Leaf _, Step.Composite _ -> Optional.empty();
     };
   }
 
-  private ValueType action(Spot spot, Step.Action action) {
+  private ValueType action(PlacedStep placed, Step.Action action) {
     ValueType answer = answer(action);
     return action.keep().isEmpty()
         ? answer
-        : record(spot, action.keep(), scopes.ofResult(spot, answer));
+        : record(placed, action.keep(), scopes.ofResult(placed, answer));
   }
 
   /** What {@code result} is in {@code until} and {@code give-up}: what is kept, if anything is. */
-  ValueType repeated(Spot spot) {
-    return of(spot).orElse(DYN);
+  ValueType repeated(PlacedStep placed) {
+    return of(placed).orElse(DYN);
   }
 
   /** The whole answer of an action. */
@@ -104,28 +104,28 @@ final class Outputs {
     return program.facts(action, with).map(facts -> facts.schema().output()).orElse(DYN);
   }
 
-  private Structure record(Spot spot, SortedMap<String, Expression> values, Scope scope) {
+  private Structure record(PlacedStep placed, SortedMap<String, Expression> values, Scope scope) {
     List<Field> fields = new ArrayList<>();
     values.forEach(
         (name, value) -> fields.add(new Field(name, TypeSize.bounded(scope.type(value.text())))));
-    return new Structure(path(spot), fields);
+    return new Structure(path(placed), fields);
   }
 
   /**
    * Unique among all types that one expression can meet, and no name that an expression could
    * write; people read it.
    */
-  private static String path(Spot spot) {
+  private static String path(PlacedStep placed) {
     StringBuilder path = new StringBuilder();
-    for (Spot around : spot.outwards()) {
-      if (around == spot || DeclaredNames.isFrame(around)) {
+    for (PlacedStep around : placed.outwards()) {
+      if (around == placed || DeclaredNames.isFrame(around)) {
         path.insert(0, path.isEmpty() ? "" : ".").insert(0, around.step().name());
       }
     }
     return OUTPUT + path;
   }
 
-  private static Structure form(Spot spot, Step.Ask ask) {
+  private static Structure form(PlacedStep placed, Step.Ask ask) {
     boolean mayBeLate = ask.onTimeout() == OnTimeout.CONTINUE;
     List<Field> fields = new ArrayList<>();
     for (FormField field : ask.fields()) {
@@ -135,16 +135,16 @@ final class Outputs {
     }
     fields.add(new Field("by", maybe(TEXT, mayBeLate)));
     fields.add(new Field("at", maybe(new ValueType.Moment(), mayBeLate)));
-    return new Structure(path(spot), fields);
+    return new Structure(path(placed), fields);
   }
 
   private static ValueType maybe(ValueType type, boolean absent) {
     return absent && !(type instanceof ValueType.Maybe) ? new ValueType.Maybe(type) : type;
   }
 
-  private ValueType child(Spot spot, Step.Run run) {
+  private ValueType child(PlacedStep placed, Step.Run run) {
     if (!run.await()) {
-      return new Structure(path(spot), List.of(new Field("runId", TEXT)));
+      return new Structure(path(placed), List.of(new Field("runId", TEXT)));
     }
     Optional<RunbookDefinition> child = program.others().runbook(run.runbook().text());
     if (child.isEmpty()) {
@@ -159,11 +159,11 @@ final class Outputs {
                 fields.add(
                     new Field(name, maybe(type, partly || Outline.of(child.get()).mayFinish()))));
     fields.add(new Field("outcome", TEXT));
-    return new Structure(path(spot), fields);
+    return new Structure(path(placed), fields);
   }
 
   /** What a loop keeps of one item. */
-  private Structure turn(Spot loop) {
+  private Structure turn(PlacedStep loop) {
     List<Field> inside = new ArrayList<>();
     inside(loop, loop, inside);
     return new Structure(
@@ -174,40 +174,40 @@ final class Outputs {
             new Field("steps", new Structure("the steps in " + path(loop), inside))));
   }
 
-  private void inside(Spot loop, Spot around, List<Field> fields) {
-    for (Spot spot : around.inside()) {
-      if (Outline.sightAtEnd(spot, loop).visible()) {
-        if (spot.step().head().named()) {
-          of(spot)
+  private void inside(PlacedStep loop, PlacedStep around, List<Field> fields) {
+    for (PlacedStep placed : around.inside()) {
+      if (Outline.visibilityAtEnd(placed, loop).visible()) {
+        if (placed.step().head().named()) {
+          of(placed)
               .ifPresent(
-                  type -> fields.add(new Field(spot.step().name(), new ValueType.Maybe(type))));
+                  type -> fields.add(new Field(placed.step().name(), new ValueType.Maybe(type))));
         }
-        if (!spot.hides()) {
-          inside(loop, spot, fields);
+        if (!placed.hides()) {
+          inside(loop, placed, fields);
         }
       }
     }
   }
 
-  ValueType item(Spot spot) {
-    ValueType item = items.get(spot);
-    if (item == null && spot.step() instanceof Step.Loop loop) {
+  ValueType item(PlacedStep placed) {
+    ValueType item = items.get(placed);
+    if (item == null && placed.step() instanceof Step.Loop loop) {
       item =
-          scopes.of(spot).type(loop.in().text()) instanceof ValueType.Listing list
+          scopes.of(placed).type(loop.in().text()) instanceof ValueType.Listing list
               ? TypeSize.bounded(list.of())
               : DYN;
-      items.put(spot, item);
+      items.put(placed, item);
     }
     return item == null ? DYN : item;
   }
 
   /** The type of a variable that this step sets. */
-  ValueType variable(Spot spot, String name) {
-    SortedMap<String, ValueType> set = variables.computeIfAbsent(spot, s -> new TreeMap<>());
+  ValueType variable(PlacedStep placed, String name) {
+    SortedMap<String, ValueType> set = variables.computeIfAbsent(placed, s -> new TreeMap<>());
     ValueType type = set.get(name);
-    if (type == null && spot.step() instanceof Step.Set values) {
+    if (type == null && placed.step() instanceof Step.Set values) {
       Expression value = values.values().get(name);
-      type = value == null ? DYN : TypeSize.bounded(scopes.of(spot).type(value.text()));
+      type = value == null ? DYN : TypeSize.bounded(scopes.of(placed).type(value.text()));
       set.put(name, type);
     }
     return type == null ? DYN : type;

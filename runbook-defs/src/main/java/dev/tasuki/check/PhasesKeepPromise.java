@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.PhaseName;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.Set;
 
@@ -24,7 +24,7 @@ final class PhasesKeepPromise implements Rule {
 
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.outline().spots()) {
+    for (PlacedStep node : subject.outline().placedSteps()) {
       boolean promises =
           switch (node.phase()) {
             case PREFLIGHT, DECIDE, VERIFY -> true;

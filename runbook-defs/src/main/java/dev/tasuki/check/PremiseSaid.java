@@ -18,7 +18,7 @@ final class PremiseSaid implements Rule {
             .filter(trigger -> trigger.start() != TriggerStart.DIAGNOSE)
             .filter(trigger -> trigger.schedule().isEmpty())
             .findFirst();
-    boolean changes = subject.body().stream().anyMatch(spot -> changes(subject, spot.step()));
+    boolean changes = subject.body().stream().anyMatch(placed -> changes(subject, placed.step()));
     if (subject.hasErrors()
         || alert.isEmpty()
         || !changes

@@ -3,7 +3,7 @@ package dev.tasuki.check;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Until;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.RunbookError;
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class RetryFits implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         action.until().flatMap(Until::retryFrom).ifPresent(id -> check(subject, node, id));
         if (action.until().filter(RetryFits::onlyReads).isPresent()) {
@@ -31,7 +31,7 @@ final class RetryFits implements Rule {
   }
 
   /** A read whose inputs name what a change answered waits for the end of that change. */
-  private static void given(Subject subject, Spot read) {
+  private static void given(Subject subject, PlacedStep read) {
     StepReads.of(read.step()).stream()
         .filter(reference -> reference.root().equals("steps"))
         .flatMap(
@@ -51,14 +51,14 @@ final class RetryFits implements Rule {
                         + change.step().name()));
   }
 
-  private static void check(Subject subject, Spot read, String id) {
+  private static void check(Subject subject, PlacedStep read, String id) {
     Place place = subject.sources().place(read.step(), "retry-from");
-    Optional<Spot> change =
+    Optional<PlacedStep> change =
         subject
             .program()
             .names()
             .step(id, Outline.block(read))
-            .filter(step -> Outline.sight(step, read).visible());
+            .filter(step -> Outline.visibility(step, read).visible());
     if (change.isEmpty()) {
       subject.add(new UnknownVariable(subject, subject.scopes().of(read)).step(place, "steps", id));
     } else if (!subject.lasts(change.get().step())) {

@@ -2,14 +2,14 @@ package dev.tasuki.check;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 
 /** {@code risk} says more than the catalogue, never less. */
 final class RiskOnlyRaised implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action && action.risk().isPresent()) {
         subject.facts(action).ifPresent(f -> check(subject, action, action.risk().get(), f.risk()));
       }

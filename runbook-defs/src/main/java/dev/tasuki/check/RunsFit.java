@@ -8,7 +8,7 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.expression.TemplateText;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.Sources;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +21,7 @@ final class RunsFit implements Rule {
   public void check(Subject subject) {
     guards(subject, subject.definition().cover().guards(), subject.outline().whole());
     guards(subject, subject.definition().premise(), subject.outline().whole());
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       guards(subject, node.step().cover().guards(), node);
       switch (node.step()) {
         case Step.Run run -> run(subject, node, run);
@@ -40,7 +40,7 @@ final class RunsFit implements Rule {
     }
   }
 
-  private static void run(Subject subject, Spot node, Step.Run run) {
+  private static void run(Subject subject, PlacedStep node, Step.Run run) {
     find(subject, run.runbook())
         .ifPresentOrElse(
             child ->
@@ -55,7 +55,7 @@ final class RunsFit implements Rule {
             () -> texts(subject, node, run.with(), "with"));
   }
 
-  private static void finish(Subject subject, Spot node, Step.Finish finish) {
+  private static void finish(Subject subject, PlacedStep node, Step.Finish finish) {
     Optional<Template> next =
         finish.next().filter(id -> finish.outcome() == FinishOutcome.HANDED_OVER);
     next.flatMap(id -> find(subject, id))
@@ -82,14 +82,14 @@ final class RunsFit implements Rule {
 
   private static void given(
       Subject subject,
-      Spot node,
+      PlacedStep node,
       String to,
       List<Parameter> parameters,
       boolean filledIn,
       SortedMap<String, Object> with,
       String... path) {
     Sources sources = subject.sources();
-    new Given(subject, subject.scopes().ofInputs(node), to, parameters, filledIn)
+    new GivenArguments(subject, subject.scopes().ofInputs(node), to, parameters, filledIn)
         .check(
             with,
             name -> sources.node(node.step(), below(path, name)),
@@ -101,7 +101,7 @@ final class RunsFit implements Rule {
 
   /** Where nobody knows what is taken, the expressions are at least right. */
   private static void texts(
-      Subject subject, Spot node, SortedMap<String, Object> with, String... path) {
+      Subject subject, PlacedStep node, SortedMap<String, Object> with, String... path) {
     for (String name : with.keySet()) {
       subject
           .sources()
@@ -118,7 +118,7 @@ final class RunsFit implements Rule {
     return longer;
   }
 
-  private static void guards(Subject subject, List<GuardUse> uses, Spot node) {
+  private static void guards(Subject subject, List<GuardUse> uses, PlacedStep node) {
     Sources sources = subject.sources();
     for (GuardUse use : uses) {
       subject
@@ -127,7 +127,7 @@ final class RunsFit implements Rule {
           .guard(use.guard())
           .ifPresent(
               guard ->
-                  new Given(
+                  new GivenArguments(
                           subject,
                           subject.scopes().ofInputs(node),
                           "the guard \"%s\"".formatted(guard.id()),

@@ -5,8 +5,8 @@ import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.expression.TypedExpressions;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Sight;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.type.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -26,19 +26,19 @@ final class Scope {
    *
    * @param atEnd they are evaluated when the body of this step has reached its end
    */
-  record Reader(Spot spot, boolean atEnd) {
-    Sight sight(Spot step) {
-      return atEnd ? Outline.sightAtEnd(step, spot) : Outline.sight(step, spot);
+  record Reader(PlacedStep placed, boolean atEnd) {
+    StepVisibility visibility(PlacedStep step) {
+      return atEnd ? Outline.visibilityAtEnd(step, placed) : Outline.visibility(step, placed);
     }
 
     /** The block whose names are seen; empty for the file's own. */
-    Optional<Spot> frame() {
-      return atEnd && DeclaredNames.isFrame(spot) ? Optional.of(spot) : Outline.block(spot);
+    Optional<PlacedStep> frame() {
+      return atEnd && DeclaredNames.isFrame(placed) ? Optional.of(placed) : Outline.block(placed);
     }
 
     /** The loops whose items are seen. */
-    List<Spot> loops() {
-      return atEnd && DeclaredNames.isFrame(spot) ? List.of() : Outline.loops(spot);
+    List<PlacedStep> loops() {
+      return atEnd && DeclaredNames.isFrame(placed) ? List.of() : Outline.loops(placed);
     }
   }
 
@@ -68,7 +68,7 @@ final class Scope {
   }
 
   /** The block whose names are seen; empty for the file's own. */
-  Optional<Spot> frame() {
+  Optional<PlacedStep> frame() {
     return reader.flatMap(Reader::frame);
   }
 
@@ -76,7 +76,7 @@ final class Scope {
   List<String> items() {
     return reader.stream()
         .flatMap(place -> place.loops().stream())
-        .map(spot -> spot.step() instanceof Step.Loop loop ? loop.as() : "")
+        .map(placed -> placed.step() instanceof Step.Loop loop ? loop.as() : "")
         .toList();
   }
 }

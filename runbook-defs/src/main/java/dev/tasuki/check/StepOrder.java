@@ -1,8 +1,8 @@
 package dev.tasuki.check;
 
 import dev.tasuki.definition.Step;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
-import dev.tasuki.outline.Spot;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 final class StepOrder {
   /** Where the ways to two steps part: the steps of one list that they stand in. */
-  private record Parting(Spot first, Spot second) {}
+  private record Parting(PlacedStep first, PlacedStep second) {}
 
   private StepOrder() {}
 
-  private static Optional<Parting> parting(Spot one, Spot other) {
-    List<Spot> up = one.outwards();
-    List<Spot> otherUp = other.outwards();
+  private static Optional<Parting> parting(PlacedStep one, PlacedStep other) {
+    List<PlacedStep> up = one.outwards();
+    List<PlacedStep> otherUp = other.outwards();
     int a = up.size();
     int b = otherUp.size();
     while (a > 0 && b > 0 && up.get(a - 1) == otherUp.get(b - 1)) {
@@ -31,7 +31,7 @@ final class StepOrder {
   }
 
   /** Whether the one comes after the other in some run, if both run at all. */
-  static boolean follows(Spot later, Spot earlier) {
+  static boolean follows(PlacedStep later, PlacedStep earlier) {
     return parting(earlier, later)
         .filter(parting -> parting.first().slot().equals(parting.second().slot()))
         .filter(parting -> parting.first().order() < parting.second().order())
@@ -39,12 +39,12 @@ final class StepOrder {
   }
 
   /** Whether the one has run to its end wherever the other begins. */
-  static boolean surelyBefore(Spot earlier, Spot later) {
+  static boolean surelyBefore(PlacedStep earlier, PlacedStep later) {
     Optional<Parting> parting = parting(earlier, later);
     if (!follows(later, earlier) || parting.isEmpty()) {
       return false;
     }
-    Spot at = earlier;
+    PlacedStep at = earlier;
     while (true) {
       if (at.mayNotRun() || at.slot().kind() != Slot.Kind.BODY) {
         return false;

@@ -5,9 +5,9 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.TypedExpressions;
-import dev.tasuki.outline.Sight;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Field;
@@ -73,12 +73,12 @@ final class StepScopes {
   }
 
   /** What a step's own keys see; not {@code with}. */
-  Scope of(Spot spot) {
-    return timed(new Reader(spot, false));
+  Scope of(PlacedStep placed) {
+    return timed(new Reader(placed, false));
   }
 
   /** What is evaluated when the body of a step has reached its end. */
-  Scope atEnd(Spot around) {
+  Scope atEnd(PlacedStep around) {
     return timed(new Reader(around, true));
   }
 
@@ -87,14 +87,14 @@ final class StepScopes {
   }
 
   /** Inputs see no clock: a repeated step has the same ones. */
-  Scope ofInputs(Spot spot) {
-    Reader reader = new Reader(spot, false);
+  Scope ofInputs(PlacedStep placed) {
+    Reader reader = new Reader(placed, false);
     return new Scope(this, Optional.of(reader), references -> variables(reader, references));
   }
 
   /** {@code keep}, {@code until}, {@code give-up} and {@code happened} also see the answer. */
-  Scope ofResult(Spot spot, ValueType result) {
-    Reader reader = new Reader(spot, false);
+  Scope ofResult(PlacedStep placed, ValueType result) {
+    Reader reader = new Reader(placed, false);
     return new Scope(
         this,
         Optional.of(reader),
@@ -112,7 +112,7 @@ final class StepScopes {
   }
 
   private SortedMap<String, ValueType> variables(Reader reader, SortedSet<Reference> references) {
-    Optional<Spot> frame = reader.frame();
+    Optional<PlacedStep> frame = reader.frame();
     Map<String, List<Field>> fields = new TreeMap<>();
     for (String root : List.of("params", "steps", "state", "failure", "vars")) {
       fields.put(root, new ArrayList<>());
@@ -128,28 +128,29 @@ final class StepScopes {
     fields.forEach((root, known) -> variables.put(root, new Structure(root, known)));
     variables.put("run", RUN);
     variables.put("target", TARGET);
-    for (Spot spot : reader.loops()) {
-      if (spot.step() instanceof Step.Loop loop) {
-        variables.put(loop.as(), outputs.item(spot));
+    for (PlacedStep placed : reader.loops()) {
+      if (placed.step() instanceof Step.Loop loop) {
+        variables.put(loop.as(), outputs.item(placed));
       }
     }
-    undone(reader.spot()).ifPresent(origin -> variables.put("input", inputs(origin)));
+    undone(reader.placed()).ifPresent(origin -> variables.put("input", inputs(origin)));
     return variables;
   }
 
-  private Optional<ValueType> field(Reference reference, Reader reader, Optional<Spot> frame) {
+  private Optional<ValueType> field(
+      Reference reference, Reader reader, Optional<PlacedStep> frame) {
     String name = reference.name();
     if (reference.root().equals("params")) {
       return parameter(name, frame);
     }
     boolean variable = reference.root().equals("vars");
-    Optional<Spot> step =
+    Optional<PlacedStep> step =
         variable ? program.names().variable(name, frame) : program.names().step(name, frame);
     if (step.isEmpty()) {
       return broken(name);
     }
-    Sight sight = reader.sight(step.get());
-    if (!sight.visible()) {
+    StepVisibility visibility = reader.visibility(step.get());
+    if (!visibility.visible()) {
       return Optional.empty();
     }
     if (reference.root().equals("state") || reference.root().equals("failure")) {
@@ -157,10 +158,11 @@ final class StepScopes {
     }
     Optional<ValueType> type =
         variable ? Optional.of(outputs.variable(step.get(), name)) : outputs.of(step.get());
-    return type.map(plain -> sight == Sight.SURE ? plain : new ValueType.Maybe(plain));
+    return type.map(
+        plain -> visibility == StepVisibility.SURE ? plain : new ValueType.Maybe(plain));
   }
 
-  private Optional<ValueType> parameter(String name, Optional<Spot> frame) {
+  private Optional<ValueType> parameter(String name, Optional<PlacedStep> frame) {
     for (Parameter parameter : program.parameters(frame)) {
       if (parameter.name().equals(name)) {
         return Optional.of(ParameterReading.typeOf(parameter));
@@ -175,12 +177,12 @@ final class StepScopes {
   }
 
   /** The step whose {@code undo} the reader stands in. */
-  private static Optional<Spot> undone(Spot reader) {
-    for (Spot spot : reader.outwards()) {
-      if (spot.slot().kind() == Slot.Kind.UNDO) {
-        return spot.around();
+  private static Optional<PlacedStep> undone(PlacedStep reader) {
+    for (PlacedStep placed : reader.outwards()) {
+      if (placed.slot().kind() == Slot.Kind.UNDO) {
+        return placed.around();
       }
-      if (spot != reader && DeclaredNames.isFrame(spot)) {
+      if (placed != reader && DeclaredNames.isFrame(placed)) {
         return Optional.empty();
       }
     }
@@ -188,7 +190,7 @@ final class StepScopes {
   }
 
   /** Inputs are read as they were written into the history: as JSON. */
-  private static Structure inputs(Spot origin) {
+  private static Structure inputs(PlacedStep origin) {
     List<Field> fields = new ArrayList<>();
     if (origin.step() instanceof Step.Action action) {
       action.with().keySet().forEach(name -> fields.add(new Field(name, new ValueType.Dyn())));

@@ -2,8 +2,8 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Expression;
 import dev.tasuki.definition.Step;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
-import dev.tasuki.outline.Spot;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ final class StepsReachable implements Rule {
   @Override
   public void check(Subject subject) {
     list(subject, subject.outline().whole());
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       list(subject, node);
       if (node.step().head().when().filter(when -> is(when, "false")).isPresent()) {
         subject.error(
@@ -60,12 +60,12 @@ final class StepsReachable implements Rule {
     }
   }
 
-  private static void list(Subject subject, Spot around) {
+  private static void list(Subject subject, PlacedStep around) {
     for (Slot.Kind kind : Slot.Kind.values()) {
-      List<Spot> inside = around.inside(kind);
+      List<PlacedStep> inside = around.inside(kind);
       for (int i = 0; i + 1 < inside.size(); i++) {
-        Spot one = inside.get(i);
-        Spot next = inside.get(i + 1);
+        PlacedStep one = inside.get(i);
+        PlacedStep next = inside.get(i + 1);
         boolean oneList = one.slot().equals(next.slot());
         if (oneList && written(around) && ends(one)) {
           subject.error(
@@ -85,31 +85,32 @@ final class StepsReachable implements Rule {
         : "the one in line " + subject.sources().place(step).line();
   }
 
-  private static boolean written(Spot around) {
+  private static boolean written(PlacedStep around) {
     return !(around.step() instanceof Step.Block);
   }
 
   /** Whether the run ends there in any case. */
-  private static boolean ends(Spot spot) {
-    if (spot.step().head().when().isPresent()) {
+  private static boolean ends(PlacedStep placed) {
+    if (placed.step().head().when().isPresent()) {
       return false;
     }
-    return switch (spot.step()) {
+    return switch (placed.step()) {
       case Step.Finish _ -> true;
       case Step.Assert assertion -> is(assertion.condition(), "false");
       case Step.Group _, Step.Parallel _, Step.Block _ ->
-          !spot.mayNotRun() && spot.inside(Slot.Kind.BODY).stream().anyMatch(StepsReachable::ends);
-      case Step.Choose choose -> !spot.mayNotRun() && allEnd(spot, choose.cases().size());
+          !placed.mayNotRun()
+              && placed.inside(Slot.Kind.BODY).stream().anyMatch(StepsReachable::ends);
+      case Step.Choose choose -> !placed.mayNotRun() && allEnd(placed, choose.cases().size());
       case Step.Leaf _, Step.Loop _ -> false;
     };
   }
 
-  private static boolean allEnd(Spot choose, int otherwise) {
+  private static boolean allEnd(PlacedStep choose, int otherwise) {
     for (int part = 0; part <= otherwise; part++) {
       int one = part;
       boolean ends =
           choose.inside(Slot.Kind.BODY).stream()
-              .filter(spot -> spot.slot().part() == one)
+              .filter(placed -> placed.slot().part() == one)
               .anyMatch(StepsReachable::ends);
       if (!ends) {
         return false;

@@ -8,7 +8,7 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.link.Linked;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.parse.Sources;
@@ -29,7 +29,7 @@ final class Subject {
   private final TypedDefinition program;
   private final Problems problems;
   private final OpenBlocks open;
-  private final List<Spot> written;
+  private final List<PlacedStep> written;
   private final AnswersRead answersRead = new AnswersRead();
   private @Nullable Vocabulary words;
 
@@ -37,12 +37,12 @@ final class Subject {
     this.linked = linked;
     this.parsed = linked.parsed();
     this.program =
-        TypedDefinition.of(parsed.definition(), parsed.broken(), catalogue, Others.of(linked));
+        TypedDefinition.of(parsed.definition(), parsed.broken(), catalogue, NamedFiles.of(linked));
     this.problems = problems;
     this.open = new OpenBlocks(program, parsed.sources());
     this.written =
-        outline().spots().stream()
-            .filter(spot -> Outline.block(spot).filter(block -> !open.has(block)).isEmpty())
+        outline().placedSteps().stream()
+            .filter(placed -> Outline.block(placed).filter(block -> !open.has(block)).isEmpty())
             .toList();
   }
 
@@ -76,20 +76,20 @@ final class Subject {
   }
 
   /** Steps of the body; not those inside an {@code undo} or {@code finally}. */
-  List<Spot> body() {
-    return outline().spots().stream().filter(spot -> !spot.unwinding()).toList();
+  List<PlacedStep> body() {
+    return outline().placedSteps().stream().filter(placed -> !placed.unwinding()).toList();
   }
 
   /**
    * Steps that are written in this file, and those of blocks that are only whole with the constants
    * of a caller; the other blocks have a check of their own.
    */
-  List<Spot> written() {
+  List<PlacedStep> written() {
     return written;
   }
 
   /** Whether the values that this file gives a block say what some action in it does. */
-  boolean isOpen(Spot block) {
+  boolean isOpen(PlacedStep block) {
     return open.has(block);
   }
 
@@ -107,7 +107,7 @@ final class Subject {
   }
 
   /** The parameters that a frame sees; empty for the file's own. */
-  List<Parameter> parameters(Optional<Spot> frame) {
+  List<Parameter> parameters(Optional<PlacedStep> frame) {
     return program.parameters(frame);
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Trigger;
 import dev.tasuki.expression.TemplateText;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.YamlNode;
@@ -26,7 +27,9 @@ final class TextsMeant implements Rule {
 
   @Override
   public void check(Subject subject) {
-    subject.written().forEach(node -> part(subject, subject.sources().node(node.step())));
+    for (PlacedStep placed : subject.written()) {
+      part(subject, subject.sources().node(placed.step()));
+    }
     for (Trigger trigger : subject.definition().triggers()) {
       part(subject, subject.sources().node(trigger));
     }

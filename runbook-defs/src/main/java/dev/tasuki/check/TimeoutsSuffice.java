@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.DurationText;
 import java.time.Duration;
@@ -22,7 +22,7 @@ final class TimeoutsSuffice implements Rule {
     if (subject.hasErrors()) {
       return;
     }
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         within(subject, node, action)
             .ifPresent(
@@ -34,7 +34,7 @@ final class TimeoutsSuffice implements Rule {
     }
   }
 
-  private static Optional<Duration> within(Subject subject, Spot node, Step.Action action) {
+  private static Optional<Duration> within(Subject subject, PlacedStep node, Step.Action action) {
     Optional<Object> given = Optional.ofNullable(action.with().get(WITHIN));
     Optional<String> preset =
         subject
@@ -48,7 +48,7 @@ final class TimeoutsSuffice implements Rule {
   }
 
   private static void own(
-      Subject subject, Spot node, Step.Action action, Template timeout, Duration within) {
+      Subject subject, PlacedStep node, Step.Action action, Template timeout, Duration within) {
     duration(subject, node, timeout.text())
         .filter(time -> time.compareTo(within) < 0)
         .ifPresent(
@@ -66,13 +66,13 @@ final class TimeoutsSuffice implements Rule {
   }
 
   /** The innermost group that ends before the action has to. */
-  private static void around(Subject subject, Spot node, Duration within) {
-    for (Spot spot : node.outwards()) {
-      if (spot.step() instanceof Step.Composite group
+  private static void around(Subject subject, PlacedStep node, Duration within) {
+    for (PlacedStep placed : node.outwards()) {
+      if (placed.step() instanceof Step.Composite group
           && !node.unwinding()
           && group
               .timeout()
-              .flatMap(timeout -> duration(subject, spot, timeout.text()))
+              .flatMap(timeout -> duration(subject, placed, timeout.text()))
               .filter(time -> time.compareTo(within) < 0)
               .isPresent()) {
         subject.warning(
@@ -90,7 +90,7 @@ final class TimeoutsSuffice implements Rule {
   }
 
   /** As it is written, or the default of the parameter that gives it. */
-  private static Optional<Duration> duration(Subject subject, Spot node, String text) {
+  private static Optional<Duration> duration(Subject subject, PlacedStep node, String text) {
     return subject.parameters(subject.scopes().of(node).frame()).stream()
         .filter(parameter -> text.replace(" ", "").equals("${params." + parameter.name() + "}"))
         .findFirst()

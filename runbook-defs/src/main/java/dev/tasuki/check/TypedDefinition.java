@@ -10,7 +10,7 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.type.ValueType;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -32,7 +32,7 @@ final class TypedDefinition {
   private final SortedMap<String, Expression> outputs;
   private final SortedSet<String> broken;
   private final Catalogue catalogue;
-  private final Others others;
+  private final NamedFiles others;
   private final StepScopes scopes;
   private final CloserTypes closerTypes;
   private final IdentityHashMap<Step, Optional<ContractFacts>> facts = new IdentityHashMap<>();
@@ -48,7 +48,7 @@ final class TypedDefinition {
       SortedMap<String, Expression> outputs,
       SortedSet<String> broken,
       Catalogue catalogue,
-      Others others,
+      NamedFiles others,
       Map<String, SortedMap<String, ValueType>> children) {
     this.outline = outline;
     this.names = new DeclaredNames(outline);
@@ -63,7 +63,10 @@ final class TypedDefinition {
   }
 
   static TypedDefinition of(
-      RunbookDefinition definition, SortedSet<String> broken, Catalogue catalogue, Others others) {
+      RunbookDefinition definition,
+      SortedSet<String> broken,
+      Catalogue catalogue,
+      NamedFiles others) {
     return of(definition, broken, catalogue, others, new TreeMap<>());
   }
 
@@ -71,7 +74,7 @@ final class TypedDefinition {
       RunbookDefinition definition,
       SortedSet<String> broken,
       Catalogue catalogue,
-      Others others,
+      NamedFiles others,
       Map<String, SortedMap<String, ValueType>> children) {
     return new TypedDefinition(
         Outline.of(definition),
@@ -104,7 +107,7 @@ final class TypedDefinition {
     return catalogue;
   }
 
-  Others others() {
+  NamedFiles others() {
     return others;
   }
 
@@ -113,7 +116,7 @@ final class TypedDefinition {
     if (!learned) {
       learned = true;
       // In the order of the file, so that no type has to be found through a long chain of others.
-      outline.spots().forEach(scopes.outputs()::learn);
+      outline.placedSteps().forEach(scopes.outputs()::learn);
     }
     return scopes;
   }
@@ -124,7 +127,7 @@ final class TypedDefinition {
   }
 
   /** The parameters that a frame sees; empty for the file's own. */
-  List<Parameter> parameters(Optional<Spot> frame) {
+  List<Parameter> parameters(Optional<PlacedStep> frame) {
     return frame.isPresent() && frame.get().step() instanceof Step.Block block
         ? block.parameters()
         : parameters;
@@ -177,8 +180,8 @@ final class TypedDefinition {
     return run.mode().filter(mode -> mode != ChildMode.EXECUTE).isEmpty()
         && others
             .runbook(run.runbook().text())
-            .map(child -> Outline.of(child).spots())
-            .filter(spots -> spots.stream().anyMatch(spot -> lasts(spot.step())))
+            .map(child -> Outline.of(child).placedSteps())
+            .filter(placedSteps -> placedSteps.stream().anyMatch(placed -> lasts(placed.step())))
             .isPresent();
   }
 

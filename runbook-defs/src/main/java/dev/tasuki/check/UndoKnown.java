@@ -4,14 +4,14 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Undo;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 
 /** Every change says how it is undone, or why it cannot be; inside an undo none is needed. */
 final class UndoKnown implements Rule {
   @Override
   public void check(Subject subject) {
-    for (Spot node : subject.written()) {
+    for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         subject.facts(action).ifPresent(known -> check(subject, node, action, known));
       }
@@ -19,7 +19,7 @@ final class UndoKnown implements Rule {
   }
 
   private static void check(
-      Subject subject, Spot node, Step.Action action, ContractFacts contract) {
+      Subject subject, PlacedStep node, Step.Action action, ContractFacts contract) {
     if (action.undo().isPresent()) {
       if (!contract.risk().changes()) {
         subject.error(

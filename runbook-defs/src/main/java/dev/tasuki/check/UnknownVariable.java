@@ -2,8 +2,8 @@ package dev.tasuki.check;
 
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Sight;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Place;
@@ -72,15 +72,15 @@ final class UnknownVariable {
   }
 
   private Optional<Step> loopOf(String item) {
-    return subject.outline().spots().stream()
-        .map(Spot::step)
+    return subject.outline().placedSteps().stream()
+        .map(PlacedStep::step)
         .filter(step -> step instanceof Step.Loop loop && loop.as().equals(item))
         .findFirst();
   }
 
   /** A variable that no step sets, or not before. */
   Problem variable(Place place, String name) {
-    Optional<Spot> set = subject.program().names().variable(name, scope.frame());
+    Optional<PlacedStep> set = subject.program().names().variable(name, scope.frame());
     if (set.isPresent()) {
       return unseen(place, "the variable \"%s\" is not set here".formatted(name), set.get());
     }
@@ -96,8 +96,8 @@ final class UnknownVariable {
 
   /** A step that is not there, not yet there, or has nothing to read. */
   Problem step(Place place, String root, String name) {
-    Optional<Spot> spot = subject.program().names().step(name, scope.frame());
-    if (spot.isEmpty()) {
+    Optional<PlacedStep> placed = subject.program().names().step(name, scope.frame());
+    if (placed.isEmpty()) {
       Problem problem =
           Problem.error(
               RunbookError.REFERENCE_UNKNOWN, place, "there is no step \"%s\"".formatted(name));
@@ -106,15 +106,15 @@ final class UnknownVariable {
           .map(problem::withHint)
           .orElse(problem);
     }
-    boolean visible = scope.reader().filter(r -> r.sight(spot.get()).visible()).isPresent();
+    boolean visible = scope.reader().filter(r -> r.visibility(placed.get()).visible()).isPresent();
     if (visible && root.equals("steps")) {
       return Problem.error(
               RunbookError.REFERENCE_UNKNOWN,
               place,
-              "the step \"%s\" has no output; %s".formatted(name, why(spot.get().step())))
+              "the step \"%s\" has no output; %s".formatted(name, why(placed.get().step())))
           .withHint("whether it ran says \"state." + name + "\"");
     }
-    return unseen(place, "the step \"%s\" has not run here".formatted(name), spot.get());
+    return unseen(place, "the step \"%s\" has not run here".formatted(name), placed.get());
   }
 
   private Optional<String> ofCaller() {
@@ -136,26 +136,27 @@ final class UnknownVariable {
     };
   }
 
-  private Problem unseen(Place place, String message, Spot spot) {
+  private Problem unseen(Place place, String message, PlacedStep placed) {
     Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, message);
-    Sight sight = scope.reader().map(reader -> reader.sight(spot)).orElse(Sight.HIDDEN);
-    return switch (sight) {
+    StepVisibility visibility =
+        scope.reader().map(reader -> reader.visibility(placed)).orElse(StepVisibility.HIDDEN);
+    return switch (visibility) {
       case BESIDE ->
           problem.withHint("it stands in another branch of \"parallel\", which runs beside this");
-      case HIDDEN -> problem.withHint(hidden(spot));
+      case HIDDEN -> problem.withHint(hidden(placed));
       case LATER, SURE, MAYBE ->
           problem.withHint("it stands later, or is this step; an expression reads earlier steps");
     };
   }
 
-  private static String hidden(Spot spot) {
-    for (Spot around : spot.outwards()) {
-      if (around != spot && around.step() instanceof Step.Loop loop) {
+  private static String hidden(PlacedStep placed) {
+    for (PlacedStep around : placed.outwards()) {
+      if (around != placed && around.step() instanceof Step.Loop loop) {
         return "it stands in the loop \"%s\"; outside read its list: steps.%s.map(e, e.steps.%s)"
-            .formatted(loop.name(), loop.name(), spot.step().name());
+            .formatted(loop.name(), loop.name(), placed.step().name());
       }
     }
-    return Outline.block(spot).isPresent()
+    return Outline.block(placed).isPresent()
         ? "it stands in a block; outside read the block's \"outputs\""
         : "it stands in an \"undo\" or \"finally\", which nothing else sees";
   }

@@ -5,7 +5,7 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.link.Linked;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.Sources;
 import dev.tasuki.problem.Place;
@@ -26,10 +26,10 @@ final class Uses {
         return sources.place(guard);
       }
     }
-    for (Spot spot : Outline.of(definition).spots()) {
-      Optional<Place> place = place(sources, spot.step(), use);
+    for (PlacedStep placed : Outline.of(definition).placedSteps()) {
+      Optional<Place> place = place(sources, placed.step(), use);
       if (place.isPresent()) {
-        return outermost(sources, spot, place.get());
+        return outermost(sources, placed, place.get());
       }
     }
     return sources.place(definition);
@@ -60,9 +60,9 @@ final class Uses {
   }
 
   /** What a copied block names is shown where the block is run. */
-  private static Place outermost(Sources sources, Spot spot, Place place) {
-    return spot.outwards().stream()
-        .filter(around -> around != spot && around.step() instanceof Step.Block)
+  private static Place outermost(Sources sources, PlacedStep placed, Place place) {
+    return placed.outwards().stream()
+        .filter(around -> around != placed && around.step() instanceof Step.Block)
         .reduce((inner, outer) -> outer)
         .map(block -> sources.place(block.step(), "run"))
         .orElse(place);

@@ -2,7 +2,7 @@ package dev.tasuki.check;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
 import java.util.Set;
@@ -25,16 +25,16 @@ final class VerifyAfterDisruption implements Rule {
 
   @Override
   public void check(Subject subject) {
-    List<Spot> body = subject.body();
-    List<Spot> waiting = body.stream().filter(spot -> waits(subject, spot)).toList();
-    for (Spot node : body) {
+    List<PlacedStep> body = subject.body();
+    List<PlacedStep> waiting = body.stream().filter(placed -> waits(subject, placed)).toList();
+    for (PlacedStep node : body) {
       boolean disruptive =
           subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
       boolean waitsItself =
           node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
       if (disruptive
           && !waitsItself
-          && waiting.stream().noneMatch(spot -> StepOrder.follows(spot, node))) {
+          && waiting.stream().noneMatch(placed -> StepOrder.follows(placed, node))) {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),
@@ -44,7 +44,9 @@ final class VerifyAfterDisruption implements Rule {
     }
   }
 
-  private static boolean waits(Subject subject, Spot spot) {
-    return spot.step() instanceof Step.Action action && action.waits() && !subject.changes(action);
+  private static boolean waits(Subject subject, PlacedStep placed) {
+    return placed.step() instanceof Step.Action action
+        && action.waits()
+        && !subject.changes(action);
   }
 }

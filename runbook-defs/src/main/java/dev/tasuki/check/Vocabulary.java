@@ -7,7 +7,7 @@ import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.ExpressionTree;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.record.Mode;
 import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Structure;
@@ -35,8 +35,8 @@ final class Vocabulary {
 
   Vocabulary(TypedDefinition program) {
     this.program = program;
-    for (Spot spot : program.outline().spots()) {
-      if (spot.step() instanceof Step.Action action) {
+    for (PlacedStep placed : program.outline().placedSteps()) {
+      if (placed.step() instanceof Step.Action action) {
         program
             .facts(action)
             .map(facts -> facts.schema())
@@ -112,11 +112,11 @@ final class Vocabulary {
   }
 
   private List<String> ofStep(Scope scope, String step, String field) {
-    Optional<Spot> spot = program.names().step(step, scope.frame());
-    if (spot.isEmpty()) {
+    Optional<PlacedStep> placed = program.names().step(step, scope.frame());
+    if (placed.isEmpty()) {
       return List.of();
     }
-    return switch (spot.get().step()) {
+    return switch (placed.get().step()) {
       case Step.Run _ when field.equals("outcome") ->
           Stream.concat(
                   Arrays.stream(FinishOutcome.values()).map(FinishOutcome::word),

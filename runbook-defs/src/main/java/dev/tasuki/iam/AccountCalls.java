@@ -14,7 +14,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.json.Json;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,8 +76,8 @@ final class AccountCalls {
     }
   }
 
-  private void visit(Spot spot, boolean around, List<GuardUse> inherited) {
-    Step step = spot.step();
+  private void visit(PlacedStep placed, boolean around, List<GuardUse> inherited) {
+    Step step = placed.step();
     boolean here =
         step.cover()
             .target()
@@ -99,7 +99,7 @@ final class AccountCalls {
       Optional.ofNullable(pinned.runbooks().get(run.runbook().text()))
           .ifPresent(child -> runbook(child, here));
     }
-    spot.inside().forEach(inner -> visit(inner, here, guards));
+    placed.inside().forEach(inner -> visit(inner, here, guards));
   }
 
   private ContractFacts add(String action, SortedMap<String, Object> with, boolean here) {

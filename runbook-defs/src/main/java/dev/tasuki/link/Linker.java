@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.definition.GuardUse;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.problem.NearestName;
@@ -130,8 +130,8 @@ public final class Linker {
     List<Linked.Use> all() {
       guards(parsed.definition().cover().guards());
       guards(parsed.definition().premise());
-      for (Spot spot : Outline.of(parsed.definition()).spots()) {
-        Step step = spot.step();
+      for (PlacedStep placed : Outline.of(parsed.definition()).placedSteps()) {
+        Step step = placed.step();
         guards(step.cover().guards());
         if (step instanceof Step.Run run && !run.runbook().text().contains("${")) {
           found.add(new Linked.Use(FileKind.RUNBOOK, run.runbook().text()));

@@ -6,7 +6,7 @@ import dev.tasuki.definition.Gate;
 import dev.tasuki.definition.Phase;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Asked;
+import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.parse.Sources;
 import java.util.List;
@@ -58,8 +58,8 @@ final class RolesFilled extends Rewriting {
   }
 
   private Step.Action task(Step.Action action, String file) {
-    List<String> who = filled(Asked.by(action), file);
-    if (who.equals(Asked.by(action))) {
+    List<String> who = filled(AskedPeople.by(action), file);
+    if (who.equals(AskedPeople.by(action))) {
       return action;
     }
     SortedMap<String, Object> with = new TreeMap<>(action.with());

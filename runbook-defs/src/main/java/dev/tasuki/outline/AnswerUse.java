@@ -14,8 +14,8 @@ public final class AnswerUse {
 
   /** Names of the forms whose answers are read, in the order of the file. */
   public static List<String> forms(Outline outline) {
-    return outline.spots().stream()
-        .map(Spot::step)
+    return outline.placedSteps().stream()
+        .map(PlacedStep::step)
         .filter(Step.Ask.class::isInstance)
         .map(Step::name)
         .filter(form -> anywhere(outline, form))
@@ -31,7 +31,9 @@ public final class AnswerUse {
             new Reference("steps", ""),
             new Reference("state", form),
             new Reference("state", ""));
-    return outline.spots().stream().map(Spot::step).anyMatch(step -> reads(step, answers));
+    return outline.placedSteps().stream()
+        .map(PlacedStep::step)
+        .anyMatch(step -> reads(step, answers));
   }
 
   private static boolean reads(Step step, List<Reference> answers) {

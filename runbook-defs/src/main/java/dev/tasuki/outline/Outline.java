@@ -16,14 +16,14 @@ import java.util.Optional;
 
 /** All steps of a definition, each at its place. */
 public final class Outline {
-  private final List<Spot> spots = new ArrayList<>();
+  private final List<PlacedStep> placedSteps = new ArrayList<>();
 
   private Outline() {}
 
   public static Outline of(RunbookDefinition definition) {
     List<Step> all = definition.body().stream().flatMap(phase -> phase.steps().stream()).toList();
     Outline outline = new Outline();
-    Spot whole = outline.whole(all, definition.cover());
+    PlacedStep whole = outline.whole(all, definition.cover());
     for (Phase phase : definition.body()) {
       outline.list(whole, Slot.Kind.BODY, 0, phase.steps(), phase.name());
     }
@@ -38,62 +38,66 @@ public final class Outline {
     return outline;
   }
 
-  private Spot whole(List<Step> steps, Cover cover) {
+  private PlacedStep whole(List<Step> steps, Cover cover) {
     Step.Head head = new Step.Head("", false, Optional.empty(), Optional.empty(), OnFailure.HOLD);
     Step.Group group = new Step.Group(head, steps, cover, Optional.empty(), OnTimeout.HOLD);
-    Spot spot = new Spot(group, 0, Optional.empty(), new Slot(Slot.Kind.BODY, 0), PhaseName.STEPS);
-    spots.add(spot);
-    return spot;
+    PlacedStep placed =
+        new PlacedStep(group, 0, Optional.empty(), new Slot(Slot.Kind.BODY, 0), PhaseName.STEPS);
+    placedSteps.add(placed);
+    return placed;
   }
 
-  private void list(Spot around, Slot.Kind kind, int part, List<Step> steps, PhaseName phase) {
+  private void list(
+      PlacedStep around, Slot.Kind kind, int part, List<Step> steps, PhaseName phase) {
     for (Step step : steps) {
-      Spot spot = new Spot(step, spots.size(), Optional.of(around), new Slot(kind, part), phase);
-      around.add(spot);
-      spots.add(spot);
-      inside(spot, phase);
+      PlacedStep placed =
+          new PlacedStep(
+              step, placedSteps.size(), Optional.of(around), new Slot(kind, part), phase);
+      around.add(placed);
+      placedSteps.add(placed);
+      inside(placed, phase);
     }
   }
 
-  private void inside(Spot spot, PhaseName phase) {
-    List<List<Step>> parts = spot.step().parts();
+  private void inside(PlacedStep placed, PhaseName phase) {
+    List<List<Step>> parts = placed.step().parts();
     for (int i = 0; i < parts.size(); i++) {
-      list(spot, Slot.Kind.BODY, i, parts.get(i), phase);
+      list(placed, Slot.Kind.BODY, i, parts.get(i), phase);
     }
-    if (spot.step() instanceof Step.Action action
+    if (placed.step() instanceof Step.Action action
         && action.undo().orElse(null) instanceof Undo.BySteps undo) {
-      list(spot, Slot.Kind.UNDO, 0, undo.steps(), phase);
+      list(placed, Slot.Kind.UNDO, 0, undo.steps(), phase);
     }
-    list(spot, Slot.Kind.FINALLY, 0, spot.step().cover().lastly(), phase);
+    list(placed, Slot.Kind.FINALLY, 0, placed.step().cover().lastly(), phase);
   }
 
   /** The whole body, as a group without a name. */
-  public Spot whole() {
-    return spots.getFirst();
+  public PlacedStep whole() {
+    return placedSteps.getFirst();
   }
 
   /** All steps in the order of the file, without the whole body. */
-  public List<Spot> spots() {
-    return Collections.unmodifiableList(spots.subList(1, spots.size()));
+  public List<PlacedStep> placedSteps() {
+    return Collections.unmodifiableList(placedSteps.subList(1, placedSteps.size()));
   }
 
   /** What the own keys of {@code reader} see of a step. */
-  public static Sight sight(Spot step, Spot reader) {
-    return Seeing.of(step, reader, false);
+  public static StepVisibility visibility(PlacedStep step, PlacedStep reader) {
+    return VisibilityRules.of(step, reader, false);
   }
 
   /**
    * What an expression sees that is evaluated when the body of {@code around} has reached its end.
    */
-  public static Sight sightAtEnd(Spot step, Spot around) {
-    return Seeing.of(step, around, true);
+  public static StepVisibility visibilityAtEnd(PlacedStep step, PlacedStep around) {
+    return VisibilityRules.of(step, around, true);
   }
 
   /** The loops whose item the own keys of {@code reader} can name, outermost first. */
-  public static List<Spot> loops(Spot reader) {
-    List<Spot> loops = new ArrayList<>();
-    Spot inner = reader;
-    for (Spot around : reader.outwards().subList(1, reader.outwards().size())) {
+  public static List<PlacedStep> loops(PlacedStep reader) {
+    List<PlacedStep> loops = new ArrayList<>();
+    PlacedStep inner = reader;
+    for (PlacedStep around : reader.outwards().subList(1, reader.outwards().size())) {
       if (inner.slot().kind() == Slot.Kind.BODY) {
         if (around.step() instanceof Step.Block) {
           break;
@@ -108,9 +112,9 @@ public final class Outline {
   }
 
   /** The block whose parameters the own keys of {@code reader} see; empty outside of blocks. */
-  public static Optional<Spot> block(Spot reader) {
-    Spot inner = reader;
-    for (Spot around : reader.outwards().subList(1, reader.outwards().size())) {
+  public static Optional<PlacedStep> block(PlacedStep reader) {
+    PlacedStep inner = reader;
+    for (PlacedStep around : reader.outwards().subList(1, reader.outwards().size())) {
       if (inner.slot().kind() == Slot.Kind.BODY && around.step() instanceof Step.Block) {
         return Optional.of(around);
       }
@@ -121,6 +125,6 @@ public final class Outline {
 
   /** Whether a {@code finish} may end a run before the end of its body. */
   public boolean mayFinish() {
-    return spots.stream().anyMatch(spot -> spot.step() instanceof Step.Finish);
+    return placedSteps.stream().anyMatch(placed -> placed.step() instanceof Step.Finish);
   }
 }

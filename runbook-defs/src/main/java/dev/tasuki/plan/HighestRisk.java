@@ -21,10 +21,10 @@ public final class HighestRisk {
   }
 
   private static Stream<Risk> risks(PinnedRunbook runbook, RunbookDefinition definition) {
-    return Outline.of(definition).spots().stream()
+    return Outline.of(definition).placedSteps().stream()
         .flatMap(
-            spot ->
-                spot.step() instanceof Step.Action action
+            placed ->
+                placed.step() instanceof Step.Action action
                     ? Stream.of(
                         PlannedSteps.risk(action, runbook.facts(action.action(), action.with())))
                     : Stream.empty());

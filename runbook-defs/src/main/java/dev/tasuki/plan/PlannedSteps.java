@@ -52,6 +52,14 @@ public final class PlannedSteps {
     return List.copyOf(planned.lines);
   }
 
+  /** The lines of one step of the runbook. */
+  public static List<PlannedStep> of(
+      PinnedRunbook runbook, Step.Leaf step, Function<Template, String> shown) {
+    PlannedSteps planned = new PlannedSteps(runbook, shown);
+    planned.step(step, 0);
+    return List.copyOf(planned.lines);
+  }
+
   /** A line without a name for what covers all steps. */
   private void whole(Cover cover) {
     if (cover.gate().isPresent() || !cover.allLocks().isEmpty() || !cover.guards().isEmpty()) {

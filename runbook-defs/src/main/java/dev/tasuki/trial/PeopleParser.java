@@ -3,7 +3,7 @@ package dev.tasuki.trial;
 import dev.tasuki.catalogue.people.DoTask;
 import dev.tasuki.definition.FormField;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Asked;
+import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
@@ -109,7 +109,7 @@ final class PeopleParser {
     if (step.isPresent()) {
       if (step.get().step().orElse(null) instanceof Step.Ask ask) {
         entries.forEach(entry -> field(ask, entry));
-      } else if (step.get().step().filter(Asked::isTask).isEmpty()
+      } else if (step.get().step().filter(AskedPeople::isTask).isEmpty()
           && !step.get().action().equals(DoTask.NAME)) {
         misplaced(reader, "answer", step.get(), "is no form");
       }

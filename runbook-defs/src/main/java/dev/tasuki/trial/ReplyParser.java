@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.AnswerCompletion;
 import dev.tasuki.catalogue.AnswerCompletion.Flaw;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
@@ -106,12 +106,12 @@ final class ReplyParser {
     int slash = key.indexOf('/');
     return Optional.ofNullable(context.runbook.guards().get(key.substring(0, Math.max(0, slash))))
         .stream()
-        .flatMap(guard -> Outline.of(guard).spots().stream())
+        .flatMap(guard -> Outline.of(guard).placedSteps().stream())
         .filter(
-            spot ->
-                pathInGuard(spot).equals(key.substring(slash + 1))
-                    || spot.step().name().equals(key.substring(slash + 1)))
-        .map(Spot::step)
+            placed ->
+                pathInGuard(placed).equals(key.substring(slash + 1))
+                    || placed.step().name().equals(key.substring(slash + 1)))
+        .map(PlacedStep::step)
         .flatMap(
             step ->
                 step instanceof Step.Action action
@@ -120,9 +120,9 @@ final class ReplyParser {
         .findFirst();
   }
 
-  private static String pathInGuard(Spot spot) {
-    return Outline.block(spot).map(block -> pathInGuard(block) + "/").orElse("")
-        + spot.step().name();
+  private static String pathInGuard(PlacedStep placed) {
+    return Outline.block(placed).map(block -> pathInGuard(block) + "/").orElse("")
+        + placed.step().name();
   }
 
   private interface One {

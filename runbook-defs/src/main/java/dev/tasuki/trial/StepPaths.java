@@ -4,8 +4,8 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
-import dev.tasuki.outline.Spot;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.trial.StepPath.Role;
@@ -57,24 +57,24 @@ public final class StepPaths {
   }
 
   private void body(RunbookDefinition definition, String prefix, int depth) {
-    Spot whole = Outline.of(definition).whole();
+    PlacedStep whole = Outline.of(definition).whole();
     grow(whole.inside(Slot.Kind.BODY), new Place(prefix, Role.BODY, depth));
     grow(whole.inside(Slot.Kind.FINALLY), new Place(prefix, Role.FINALLY, depth));
   }
 
-  private void grow(List<Spot> spots, Place place) {
-    spots.forEach(spot -> grow(spot, place));
+  private void grow(List<PlacedStep> placedSteps, Place place) {
+    placedSteps.forEach(placed -> grow(placed, place));
   }
 
-  private void grow(Spot spot, Place place) {
-    String path = place.prefix() + spot.step().name();
+  private void grow(PlacedStep placed, Place place) {
+    String path = place.prefix() + placed.step().name();
     Optional<ActionFacts> facts =
-        spot.step() instanceof Step.Action action
+        placed.step() instanceof Step.Action action
             ? Optional.of(runbook.facts(action.action(), action.with()))
             : Optional.empty();
-    put(path, place, Optional.of(spot.step()), facts);
-    List<Spot> inside = spot.inside(Slot.Kind.BODY);
-    switch (spot.step()) {
+    put(path, place, Optional.of(placed.step()), facts);
+    List<PlacedStep> inside = placed.inside(Slot.Kind.BODY);
+    switch (placed.step()) {
       case Step.Group _, Step.Parallel _, Step.Choose _ -> grow(inside, place);
       case Step.Block _ -> grow(inside, place.in(path + "/"));
       case Step.Loop _ -> {
@@ -90,7 +90,7 @@ public final class StepPaths {
       }
       case Step.Action action -> {
         if (place.role() == Role.BODY && facts.orElseThrow().risk().changes()) {
-          undo(spot, action, facts.orElseThrow(), path, place.depth());
+          undo(placed, action, facts.orElseThrow(), path, place.depth());
         }
         Place look = new Place(path, Role.PROBE, place.depth());
         action
@@ -102,13 +102,14 @@ public final class StepPaths {
     }
     if (place.role() == Role.BODY) {
       Place lastly = new Place(place.prefix(), Role.FINALLY, place.depth());
-      grow(spot.inside(Slot.Kind.FINALLY), lastly);
+      grow(placed.inside(Slot.Kind.FINALLY), lastly);
     }
   }
 
-  private void undo(Spot spot, Step.Action action, ActionFacts facts, String path, int depth) {
+  private void undo(
+      PlacedStep placed, Step.Action action, ActionFacts facts, String path, int depth) {
     Place place = new Place(path + "/undo/", Role.UNDO, depth);
-    grow(spot.inside(Slot.Kind.UNDO), place);
+    grow(placed.inside(Slot.Kind.UNDO), place);
     if (action.undo().isEmpty() && facts.inverse() instanceof Inverse.ByAction inverse) {
       put(
           path + "/undo",

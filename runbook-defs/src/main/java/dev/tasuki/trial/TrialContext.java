@@ -1,6 +1,6 @@
 package dev.tasuki.trial;
 
-import dev.tasuki.outline.Asked;
+import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Place;
@@ -31,13 +31,13 @@ final class TrialContext {
   /** Whether people are asked there; what undoes work by hand asks as that work did. */
   boolean asks(StepPath path) {
     return path.step()
-        .map(step -> step.gate().isPresent() || !Asked.by(step).isEmpty())
+        .map(step -> step.gate().isPresent() || !AskedPeople.by(step).isEmpty())
         .orElseGet(
             () ->
                 path.role() == StepPath.Role.UNDO
                     && paths.all().stream()
                         .filter(other -> other.pattern().equals(path.origin()))
-                        .anyMatch(other -> other.step().filter(Asked::isTask).isPresent()));
+                        .anyMatch(other -> other.step().filter(AskedPeople::isTask).isPresent()));
   }
 
   boolean undone(StepPath path) {

@@ -69,12 +69,14 @@ final class ConfiguredRolesTest {
   }
 
   private static List<List<String>> asked(FilesChecker.Checked checked) {
-    return Outline.of(checked.runbooks().firstEntry().getValue().definition()).spots().stream()
+    return Outline.of(checked.runbooks().firstEntry().getValue().definition())
+        .placedSteps()
+        .stream()
         .flatMap(
-            spot ->
-                spot.step() instanceof Step.Ask ask
+            placed ->
+                placed.step() instanceof Step.Ask ask
                     ? Optional.of(ask.who()).stream()
-                    : spot.step().gate().map(gate -> gate.approvers()).stream())
+                    : placed.step().gate().map(gate -> gate.approvers()).stream())
         .toList();
   }
 

@@ -96,7 +96,8 @@ final class DifferencesTest {
   void theStarterOfANewRunbookChecks() {
     RunbookChecker.Outcome outcome =
         RunbookChecker.check(
-            new SourceText("f.yaml", Starter.runbook("my-runbook")), StandardCatalogue.get());
+            new SourceText("f.yaml", RunbookSkeleton.runbook("my-runbook")),
+            StandardCatalogue.get());
     assertThat(outcome.problems()).isEmpty();
     assertThat(outcome.runbook()).isPresent();
   }

@@ -28,7 +28,7 @@ class PackingTest {
     file("ci.yaml", "on: push\n");
     file("tasuki.yml", "runbooks: [.]\n");
     file("README.md", "runbook: no\n");
-    assertThat(Packing.of(List.of(folder), new Problems()).texts())
+    assertThat(BundledFiles.of(List.of(folder), new Problems()).texts())
         .containsOnlyKeys("b.yml", "nodes/a.yaml")
         .containsEntry("b.yml", "block: b\n");
   }
@@ -39,10 +39,13 @@ class PackingTest {
     file("y/a.yaml", "runbook: b\n");
     file("z/x/a.yaml", "runbook: c\n");
     assertThat(
-            Packing.of(List.of(folder.resolve("x"), folder.resolve("y")), new Problems()).texts())
+            BundledFiles.of(List.of(folder.resolve("x"), folder.resolve("y")), new Problems())
+                .texts())
         .containsOnlyKeys("x/a.yaml", "y/a.yaml");
     assertThatThrownBy(
-            () -> Packing.of(List.of(folder.resolve("x"), folder.resolve("z/x")), new Problems()))
+            () ->
+                BundledFiles.of(
+                    List.of(folder.resolve("x"), folder.resolve("z/x")), new Problems()))
         .isInstanceOf(RunbookException.class)
         .hasMessageContaining("two files would be \"x/a.yaml\"");
   }
@@ -52,7 +55,7 @@ class PackingTest {
     Path outside = file("outside.yaml", "runbook: a\n");
     Path inside = Files.createDirectories(folder.resolve("inside"));
     Files.createSymbolicLink(inside.resolve("a.yaml"), outside);
-    assertThatThrownBy(() -> Packing.of(List.of(inside), new Problems()))
+    assertThatThrownBy(() -> BundledFiles.of(List.of(inside), new Problems()))
         .isInstanceOf(RunbookException.class)
         .hasMessageContaining("leads outside of the folder");
   }
@@ -60,7 +63,7 @@ class PackingTest {
   @Test
   void aFolderThatIsNotThereIsAProblem() {
     Problems problems = new Problems();
-    assertThat(Packing.of(List.of(folder.resolve("none")), problems).files()).isEmpty();
+    assertThat(BundledFiles.of(List.of(folder.resolve("none")), problems).files()).isEmpty();
     assertThat(problems.hasErrors()).isTrue();
   }
 }

@@ -189,9 +189,9 @@ final class OutlineTest {
     return Outline.of(new GuardDefinition("b", "B", List.of(), steps));
   }
 
-  private static Spot spot(Outline outline, String name) {
-    return outline.spots().stream()
-        .filter(spot -> spot.step().name().equals(name))
+  private static PlacedStep placed(Outline outline, String name) {
+    return outline.placedSteps().stream()
+        .filter(placed -> placed.step().name().equals(name))
         .findFirst()
         .orElseThrow();
   }
@@ -207,16 +207,16 @@ final class OutlineTest {
               .lines()
               .flatMap(line -> List.of(line.split(" ", -1)).stream())
               .map(pair -> pair.substring(0, pair.indexOf('=')))
-              .map(name -> name + "=" + sight(outline, spot(outline, name), reader))
+              .map(name -> name + "=" + visibility(outline, placed(outline, name), reader))
               .collect(Collectors.joining(" "));
       assertThat(reader + ": " + seen).as(point).isEqualTo(row);
     }
   }
 
-  private static Sight sight(Outline outline, Spot step, String reader) {
+  private static StepVisibility visibility(Outline outline, PlacedStep step, String reader) {
     return reader.equals("end")
-        ? Outline.sightAtEnd(step, outline.whole())
-        : Outline.sight(step, spot(outline, reader));
+        ? Outline.visibilityAtEnd(step, outline.whole())
+        : Outline.visibility(step, placed(outline, reader));
   }
 
   @Test
@@ -233,16 +233,21 @@ final class OutlineTest {
                         groupLastly("g", List.of(read("d")), List.of(read("x")))),
                     List.of()),
                 undone("e", block("u", List.of(read("f")), List.of()))));
-    Spot block = spot(outline, "k");
-    assertThat(Outline.sightAtEnd(spot(outline, "b"), block)).isEqualTo(Sight.SURE);
-    assertThat(Outline.sightAtEnd(spot(outline, "c"), block)).isEqualTo(Sight.MAYBE);
-    assertThat(Outline.sightAtEnd(spot(outline, "d"), block)).isEqualTo(Sight.SURE);
-    assertThat(Outline.sightAtEnd(spot(outline, "x"), block)).isEqualTo(Sight.HIDDEN);
-    assertThat(Outline.sightAtEnd(spot(outline, "a"), block)).isEqualTo(Sight.HIDDEN);
-    assertThat(Outline.sightAtEnd(block, block)).isEqualTo(Sight.HIDDEN);
-    Spot inUndo = spot(outline, "u");
-    assertThat(Outline.sightAtEnd(spot(outline, "e"), inUndo)).isEqualTo(Sight.HIDDEN);
-    assertThat(Outline.sightAtEnd(spot(outline, "f"), inUndo)).isEqualTo(Sight.SURE);
+    PlacedStep block = placed(outline, "k");
+    assertThat(Outline.visibilityAtEnd(placed(outline, "b"), block)).isEqualTo(StepVisibility.SURE);
+    assertThat(Outline.visibilityAtEnd(placed(outline, "c"), block))
+        .isEqualTo(StepVisibility.MAYBE);
+    assertThat(Outline.visibilityAtEnd(placed(outline, "d"), block)).isEqualTo(StepVisibility.SURE);
+    assertThat(Outline.visibilityAtEnd(placed(outline, "x"), block))
+        .isEqualTo(StepVisibility.HIDDEN);
+    assertThat(Outline.visibilityAtEnd(placed(outline, "a"), block))
+        .isEqualTo(StepVisibility.HIDDEN);
+    assertThat(Outline.visibilityAtEnd(block, block)).isEqualTo(StepVisibility.HIDDEN);
+    PlacedStep inUndo = placed(outline, "u");
+    assertThat(Outline.visibilityAtEnd(placed(outline, "e"), inUndo))
+        .isEqualTo(StepVisibility.HIDDEN);
+    assertThat(Outline.visibilityAtEnd(placed(outline, "f"), inUndo))
+        .isEqualTo(StepVisibility.SURE);
   }
 
   @Test
@@ -270,8 +275,8 @@ final class OutlineTest {
   }
 
   private static String loops(Outline outline, String reader) {
-    return Outline.loops(spot(outline, reader)).stream()
-        .map(spot -> spot.step().name())
+    return Outline.loops(placed(outline, reader)).stream()
+        .map(placed -> placed.step().name())
         .collect(Collectors.joining(" "));
   }
 
@@ -285,11 +290,11 @@ final class OutlineTest {
                     "k",
                     List.of(undone("b", read("x")), block("m", List.of(read("c")), List.of())),
                     List.of(read("y")))));
-    assertThat(Outline.block(spot(outline, "a"))).isEmpty();
-    assertThat(Outline.block(spot(outline, "k"))).isEmpty();
-    assertThat(Outline.block(spot(outline, "y"))).isEmpty();
-    assertThat(Outline.block(spot(outline, "x"))).contains(spot(outline, "k"));
-    assertThat(Outline.block(spot(outline, "m"))).contains(spot(outline, "k"));
-    assertThat(Outline.block(spot(outline, "c"))).contains(spot(outline, "m"));
+    assertThat(Outline.block(placed(outline, "a"))).isEmpty();
+    assertThat(Outline.block(placed(outline, "k"))).isEmpty();
+    assertThat(Outline.block(placed(outline, "y"))).isEmpty();
+    assertThat(Outline.block(placed(outline, "x"))).contains(placed(outline, "k"));
+    assertThat(Outline.block(placed(outline, "m"))).contains(placed(outline, "k"));
+    assertThat(Outline.block(placed(outline, "c"))).contains(placed(outline, "m"));
   }
 }

@@ -7,7 +7,7 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.json.Json;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.yaml.SourceText;
@@ -36,7 +36,7 @@ final class RunbookParserTest {
   }
 
   private static Stream<Step> steps(RunbookDefinition definition) {
-    return Outline.of(definition).spots().stream().map(Spot::step);
+    return Outline.of(definition).placedSteps().stream().map(PlacedStep::step);
   }
 
   @ParameterizedTest

@@ -5,7 +5,7 @@ import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
-import dev.tasuki.starter.readiness.NightOfChecks;
+import dev.tasuki.starter.readiness.NightlyReadiness;
 import dev.tasuki.starter.readiness.ReadinessChecks;
 import dev.tasuki.starter.schedule.DueRuns;
 import dev.tasuki.starter.schedule.ScheduleKeeper;
@@ -80,7 +80,7 @@ final class StarterWorker {
                 .setDefaultDeadlockDetectionTimeout(ROUND.toMillis())
                 .build());
     worker.registerWorkflowImplementationTypes(
-        ScheduleWorkflow.Waking.class, NightOfChecks.class, CallbackWorkflow.Following.class);
+        ScheduleWorkflow.Waking.class, NightlyReadiness.class, CallbackWorkflow.Following.class);
     worker.registerActivitiesImplementations(steps);
     return factory;
   }

@@ -17,7 +17,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
 import dev.tasuki.memory.MemoryWorkflow;
-import dev.tasuki.memory.Remembering;
+import dev.tasuki.memory.NoticeMemory;
 import dev.tasuki.run.RunAttribute;
 import dev.tasuki.signature.SigningKeys;
 import dev.tasuki.starter.run.Runbooks;
@@ -107,7 +107,7 @@ final class StarterFixture implements AutoCloseable {
                 .setShutdownCheckInterval(Duration.ofMillis(1))
                 .build());
     Worker worker = workers.newWorker(TaskQueues.DEFAULT);
-    worker.registerWorkflowImplementationTypes(RecordingRun.class, Remembering.class);
+    worker.registerWorkflowImplementationTypes(RecordingRun.class, NoticeMemory.class);
     SwitchesOfNamespace.register(worker, KEYS.verifier(), Locale.ENGLISH);
     BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
     if (working) {

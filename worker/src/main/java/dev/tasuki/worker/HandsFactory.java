@@ -34,7 +34,7 @@ import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.runmessage.Mentions;
-import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.slack.Announcer;
 import dev.tasuki.slack.SlackApi;
@@ -177,8 +177,8 @@ final class HandsFactory {
       SlackApi api =
           new SlackApi(slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL);
       slackApi = Optional.of(api);
-      Surroundings around =
-          new Surroundings(
+      MessageContext around =
+          new MessageContext(
               new Mentions(configuration.people(), configuration.policy(), InstantSource.system()),
               new WebUi(configuration)::of,
               pager::run);

@@ -6,8 +6,8 @@ import dev.tasuki.record.Signed;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
 import dev.tasuki.signature.Verifier;
-import dev.tasuki.switchboard.Line;
 import dev.tasuki.switchboard.Pause;
+import dev.tasuki.switchboard.PauseEntry;
 import dev.tasuki.switchboard.Switchboard;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class PauseMemory {
   }
 
   private boolean resumed(Switchboard board, Pause pause) {
-    Optional<Line> line = board.line(pause.scope(), pause.name());
+    Optional<PauseEntry> line = board.line(pause.scope(), pause.name());
     SortedSet<String> people = new TreeSet<>();
     line.stream()
         .flatMap(l -> l.resumes().stream())

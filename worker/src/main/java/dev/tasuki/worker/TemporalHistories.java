@@ -5,8 +5,8 @@ import com.google.protobuf.Timestamp;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.trust.Beginning;
 import dev.tasuki.trust.ChildOrder;
+import dev.tasuki.trust.ExecutionStart;
 import dev.tasuki.trust.RunHistories;
 import dev.tasuki.workflow.RunInput;
 import io.grpc.Status;
@@ -40,7 +40,7 @@ final class TemporalHistories implements RunHistories {
   private static final long ANSWER_SECONDS = 10;
 
   private final WorkflowClient client;
-  private final Map<String, Beginning> beginnings = kept();
+  private final Map<String, ExecutionStart> beginnings = kept();
   private final Map<String, ChildOrder> orders = kept();
 
   TemporalHistories(WorkflowClient client) {
@@ -48,7 +48,7 @@ final class TemporalHistories implements RunHistories {
   }
 
   @Override
-  public Optional<Beginning> beginning(String workflowId, String runId) {
+  public Optional<ExecutionStart> beginning(String workflowId, String runId) {
     return kept(beginnings, workflowId + "\n" + runId, () -> readBeginning(workflowId, runId));
   }
 
@@ -60,19 +60,19 @@ final class TemporalHistories implements RunHistories {
         () -> readOrder(workflowId, runId, child));
   }
 
-  private Optional<Beginning> readBeginning(String workflowId, String runId) {
+  private Optional<ExecutionStart> readBeginning(String workflowId, String runId) {
     return page(workflowId, runId, 1, ByteString.EMPTY)
         .flatMap(page -> page.getHistory().getEventsList().stream().findFirst())
         .filter(HistoryEvent::hasWorkflowExecutionStartedEventAttributes)
         .map(event -> beginning(workflowId, runId, event));
   }
 
-  private Beginning beginning(String workflowId, String runId, HistoryEvent event) {
+  private ExecutionStart beginning(String workflowId, String runId, HistoryEvent event) {
     WorkflowExecutionStartedEventAttributes started =
         event.getWorkflowExecutionStartedEventAttributes();
     WorkflowExecution parent = started.getParentWorkflowExecution();
     Timestamp at = event.getEventTime();
-    return new Beginning(
+    return new ExecutionStart(
         workflowId,
         runId,
         started.getWorkflowType().getName(),
@@ -82,11 +82,11 @@ final class TemporalHistories implements RunHistories {
         input(started.getInput()),
         digest(started.getInput()),
         started.hasParentWorkflowExecution()
-            ? Optional.of(new Beginning.Parent(parent.getWorkflowId(), parent.getRunId()))
+            ? Optional.of(new ExecutionStart.Parent(parent.getWorkflowId(), parent.getRunId()))
             : Optional.empty());
   }
 
-  private Optional<Beginning.Input> input(Payloads payloads) {
+  private Optional<ExecutionStart.Input> input(Payloads payloads) {
     if (payloads.getPayloadsCount() != 1) {
       return Optional.empty();
     }
@@ -97,7 +97,7 @@ final class TemporalHistories implements RunHistories {
               .getDataConverter()
               .fromPayload(payloads.getPayloads(0), RunInput.class, RunInput.class);
       return Optional.of(
-          new Beginning.Input(input.start(), input.runbook(), input.carried().isPresent()));
+          new ExecutionStart.Input(input.start(), input.runbook(), input.carried().isPresent()));
     } catch (DataConverterException e) {
       // Somebody else's workflow: it is refused as one that did not begin with a start.
       return Optional.empty();

@@ -6,7 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.FairLock;
-import dev.tasuki.memory.Remembering;
+import dev.tasuki.memory.NoticeMemory;
 import dev.tasuki.review.ReviewOfRun;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.switches.SwitchesOfNamespace;
@@ -70,7 +70,7 @@ final class TemporalWorkers {
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(LastNews.class, ChoicesOfCluster.class);
         FairLock.register(worker, configuration.language());
-        worker.registerWorkflowImplementationTypes(Remembering.class, TargetCountOfRun.class);
+        worker.registerWorkflowImplementationTypes(NoticeMemory.class, TargetCountOfRun.class);
         worker.registerActivitiesImplementations(new WatchOfLock(client), new RunChains(client));
       }
     }

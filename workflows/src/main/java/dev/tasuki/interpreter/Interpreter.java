@@ -17,7 +17,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
-import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunViews;
 import dev.tasuki.interpreter.walking.Walker;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -151,8 +151,8 @@ public final class Interpreter {
   }
 
   /** The same, at a cost that does not grow with the run. */
-  public Glance glance() {
-    return views.glance();
+  public RunExcerpt excerpt() {
+    return views.excerpt();
   }
 
   /** Whether the step of a path runs now. */

@@ -3,7 +3,7 @@
  * makes of itself for people.
  *
  * <p>Enter by {@link dev.tasuki.interpreter.Interpreter}. It hands each event to one subject, and
- * then walks on. Each subject is a package with one public class, its door; {@code
+ * then walks on. Each subject is a package with one public entry class; {@code
  * docs/changing-workflows.md} lists them. No clock, no randomness, no threads, no input or output,
  * and nothing of Temporal comes in.
  */

@@ -42,7 +42,7 @@ public final class FairLock implements LockWorkflow {
   private final List<LockClaim> sharers;
   private final List<LockClaim> queue;
   private final List<LockClaim> untold = new ArrayList<>();
-  private final Watching watching;
+  private final LockWatches watching;
   private Optional<LockClaim> holder;
   private Optional<Instant> settled;
   private Optional<LockMemo> memo = Optional.empty();
@@ -60,7 +60,7 @@ public final class FairLock implements LockWorkflow {
     // One that goes on from what it remembers has to begin by itself.
     this.goesOn = !state.equals(LockState.free(state.key()));
     this.due = goesOn;
-    this.watching = new Watching(key, gone::addAll, () -> due = true);
+    this.watching = new LockWatches(key, gone::addAll, () -> due = true);
   }
 
   /** Makes a worker keep locks. */

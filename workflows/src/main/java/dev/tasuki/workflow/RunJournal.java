@@ -57,7 +57,7 @@ final class RunJournal {
             : Optional.empty();
     // The execution before this one has written what is open.
     run.filter(fine -> fine.input().carried().isPresent())
-        .ifPresent(fine -> notice(fine.interpreter().glance().view()));
+        .ifPresent(fine -> notice(fine.interpreter().excerpt().view()));
     due.clear();
   }
 
@@ -77,7 +77,7 @@ final class RunJournal {
   /** Directly before the run counts what a person said. */
   void counts(Signed<?> order, String clickId) {
     if (run.isPresent()) {
-      RunView view = run.get().interpreter().glance().view();
+      RunView view = run.get().interpreter().excerpt().view();
       notice(view);
       due.add(entries -> entries.counted(order, clickId, view.questions()));
       write();

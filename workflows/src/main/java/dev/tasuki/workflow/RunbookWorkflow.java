@@ -14,7 +14,7 @@ import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
-import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.LockWorkflow;
@@ -55,8 +55,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Deque<RunOrder> orders = new ArrayDeque<>();
   private final SortedMap<String, CancellationScope> scopes = new TreeMap<>();
   private final LiveLines lines = new LiveLines();
-  private final Succession succession = new Succession();
-  private final Portions portions = new Portions();
+  private final Continuations succession = new Continuations();
+  private final WorkflowTaskBudget portions = new WorkflowTaskBudget();
   private final WaitingMemo waiting = new WaitingMemo();
   private final Signatures signatures;
   private final RunWatcher watcher;
@@ -224,7 +224,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       fine.announcements().begin();
       return;
     }
-    Succession.goOn(fine.input(), interpreter, messages);
+    Continuations.goOn(fine.input(), interpreter, messages);
   }
 
   private static boolean counts(Event event) {
@@ -233,11 +233,11 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private void show(Started.Fine fine, ShownState state) {
     lines.keep(fine.interpreter()::runs);
-    Glance glance = fine.interpreter().glance();
-    journal.shown(glance.view());
-    state.show(glance.view().state());
-    waiting.changed(glance.view());
-    String details = RunMarkdown.of(glance.of(lines.over(glance.view())), language, zone);
+    RunExcerpt excerpt = fine.interpreter().excerpt();
+    journal.shown(excerpt.view());
+    state.show(excerpt.view().state());
+    waiting.changed(excerpt.view());
+    String details = RunMarkdown.of(excerpt.of(lines.over(excerpt.view())), language, zone);
     if (!details.equals(shownDetails)) {
       shownDetails = details;
       Workflow.setCurrentDetails(details);

@@ -16,7 +16,7 @@ import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
-import dev.tasuki.interpreter.views.Glance;
+import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
@@ -308,7 +308,8 @@ final class StepsTest {
     RunView asking = World.of(gated(action("drain", "drain"))).go().view();
     Instant until = asking.questions().getFirst().expires();
     String page =
-        RunMarkdown.of(new Glance(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));
+        RunMarkdown.of(
+            new RunExcerpt(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));
     assertThat(page)
         .contains(
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'JST'")

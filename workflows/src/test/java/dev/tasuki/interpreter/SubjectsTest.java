@@ -25,7 +25,7 @@ final class SubjectsTest {
   }
 
   @Test
-  void aSubjectShowsOnlyItsDoor() {
+  void aSubjectShowsOnlyItsEntryClass() {
     List<String> shown =
         ALL.stream()
             .filter(JavaClass::isTopLevelClass)
@@ -46,7 +46,7 @@ final class SubjectsTest {
             "walking.Walker",
             "views.RunViews",
             // These two are for the workflow.
-            "views.Glance",
+            "views.RunExcerpt",
             "views.RunMarkdown");
   }
 }

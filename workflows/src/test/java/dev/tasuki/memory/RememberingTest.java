@@ -58,7 +58,7 @@ final class RememberingTest {
   @BeforeEach
   void begin() {
     var worker = temporal.newWorker("tasuki");
-    worker.registerWorkflowImplementationTypes(Remembering.class);
+    worker.registerWorkflowImplementationTypes(NoticeMemory.class);
     worker.registerActivitiesImplementations(channel);
     temporal.start();
   }

@@ -30,7 +30,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   private record Place(String cluster, Identity identity) {}
 
   private final SortedMap<String, Cluster> clusters;
-  private final Map<Place, Door> doors;
+  private final Map<Place, ClusterConnection> connections;
 
   public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks) {
     this(clusters, eks, Escalation::warn);
@@ -38,10 +38,12 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks, FirstLook first) {
     this.clusters = Collections.unmodifiableSortedMap(new TreeMap<>(clusters));
-    this.doors = new HashMap<>();
+    this.connections = new HashMap<>();
     for (Cluster cluster : clusters.values()) {
-      door(cluster, Identity.READ, cluster.access(), eks, first);
-      cluster.change().ifPresent(change -> door(cluster, Identity.CHANGE, change, eks, first));
+      connection(cluster, Identity.READ, cluster.access(), eks, first);
+      cluster
+          .change()
+          .ifPresent(change -> connection(cluster, Identity.CHANGE, change, eks, first));
     }
   }
 
@@ -62,14 +64,14 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     void at(String cluster, Identity identity, KubernetesClient client);
   }
 
-  private void door(
+  private void connection(
       Cluster cluster, Identity identity, ClusterAccess access, EksTokens eks, FirstLook first) {
-    doors.put(
+    connections.put(
         new Place(cluster.name(), identity),
-        new Door(
+        new ClusterConnection(
             () -> {
               Access how = Access.of(cluster, access, eks, System::getenv, InstantSource.system());
-              return new Door.Key(
+              return new ClusterConnection.Key(
                   client(how.config(), cluster.name(), identity, how.token()), how.token());
             },
             client -> first.at(cluster.name(), identity, client)));
@@ -82,8 +84,8 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
           RunbookError.TARGET_UNCONFIGURED,
           "this worker's configuration has no cluster \"%s\"".formatted(cluster));
     }
-    Door door = doors.get(new Place(cluster, identity));
-    if (door == null) {
+    ClusterConnection connection = connections.get(new Place(cluster, identity));
+    if (connection == null) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
           ("cluster \"%s\" is only read: this worker's tasuki.yml names nobody who changes it;"
@@ -91,13 +93,13 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
                   + " \"change: { context: %s-changes }\", and restart the worker")
               .formatted(cluster, cluster, cluster));
     }
-    return door.open();
+    return connection.open();
   }
 
   /** Whether an identity was ever loaded. */
   boolean opened(String cluster, Identity identity) {
-    Door door = doors.get(new Place(cluster, identity));
-    return door != null && door.opened();
+    ClusterConnection connection = connections.get(new Place(cluster, identity));
+    return connection != null && connection.opened();
   }
 
   @Override
@@ -132,6 +134,6 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   @Override
   public void close() {
-    doors.values().forEach(Door::close);
+    connections.values().forEach(ClusterConnection::close);
   }
 }

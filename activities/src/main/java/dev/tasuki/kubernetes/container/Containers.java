@@ -4,7 +4,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.read.LogReads;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -65,7 +65,7 @@ final class Containers {
 
   /** In one line, what the pod does or waits for. */
   static String state(Pod pod) {
-    String phase = pod.getStatus() == null ? "" : Heads.text(pod.getStatus().getPhase(), 60);
+    String phase = pod.getStatus() == null ? "" : FlatFields.text(pod.getStatus().getPhase(), 60);
     return statuses(pod).stream()
         .map(ContainerStatus::getState)
         .filter(state -> state != null && state.getWaiting() != null)
@@ -75,8 +75,8 @@ final class Containers {
                 "%s, waits: %s %s"
                     .formatted(
                         phase,
-                        Heads.text(waiting.getReason(), 60),
-                        Heads.text(waiting.getMessage(), 200)))
+                        FlatFields.text(waiting.getReason(), 60),
+                        FlatFields.text(waiting.getMessage(), 200)))
         .findFirst()
         .orElse(phase);
   }
@@ -161,7 +161,7 @@ final class Containers {
   static String arguments(List<String> args) {
     return args.isEmpty()
         ? "without arguments"
-        : Heads.text("with the arguments " + args, Heads.TEXT);
+        : FlatFields.text("with the arguments " + args, FlatFields.TEXT);
   }
 
   /**

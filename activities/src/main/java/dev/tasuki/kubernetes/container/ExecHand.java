@@ -9,8 +9,8 @@ import dev.tasuki.catalogue.kubernetes.Exec.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -47,7 +47,7 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
     return Prepared.change(
         Map.of(Exec.UID, container.uid(), Exec.ARGV, argv),
         List.of(
-            Heads.text("runs " + argv, Heads.TEXT),
+            FlatFields.text("runs " + argv, FlatFields.TEXT),
             "in container %s of pod %s/%s, for at most %d s"
                 .formatted(
                     container.container(),
@@ -59,13 +59,13 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
   }
 
   private Output send(Input input, RunningContainer container, List<String> argv, Attempt attempt) {
-    attempt.progress(Map.of("line", Shown.text("runs " + argv + " in pod " + input.pod())));
+    attempt.progress(Map.of("line", AnswerLimits.text("runs " + argv + " in pod " + input.pod())));
     ExecSocket.Ended ended = run(input, container, argv, attempt);
     refuseAnother(input, container, attempt);
     return new Output(
         ended.exitCode() == 0,
         ended.exitCode(),
-        Heads.text(ended.reason(), Heads.TEXT),
+        FlatFields.text(ended.reason(), FlatFields.TEXT),
         kept(ended.output()),
         kept(ended.errors()),
         container.uid());
@@ -107,10 +107,11 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
           "the command did not run: the container has no program \"%s\" (%s)"
-              .formatted(argv.getFirst(), Heads.text(ended.reason(), Heads.TEXT)));
+              .formatted(argv.getFirst(), FlatFields.text(ended.reason(), FlatFields.TEXT)));
     }
     if (!ended.known() || ended.exitCode() < 0) {
-      throw unknown("ended without an exit code: " + Heads.text(ended.reason(), Heads.TEXT));
+      throw unknown(
+          "ended without an exit code: " + FlatFields.text(ended.reason(), FlatFields.TEXT));
     }
     return ended;
   }

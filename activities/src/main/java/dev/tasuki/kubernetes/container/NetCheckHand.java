@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.kubernetes.NetCheck.Reached;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.time.InstantSource;
@@ -107,6 +107,6 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
         target.text(),
         exitCode.get() == 0,
         exitCode.get(),
-        text.length() <= Heads.TEXT ? text : text.substring(text.length() - Heads.TEXT));
+        text.length() <= FlatFields.TEXT ? text : text.substring(text.length() - FlatFields.TEXT));
   }
 }

@@ -2,7 +2,7 @@ package dev.tasuki.kubernetes.container;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ record NetTarget(String text, List<String> argv) {
         RunbookError.INPUT_INVALID,
         ("\"%s\" is nothing that can be reached; write dns://NAME, tcp://HOST:PORT, tls://HOST:PORT,"
                 + " or an http or https URL without query, in lower case up to its path")
-            .formatted(Shown.text(text)));
+            .formatted(AnswerLimits.text(text)));
   }
 
   /** A name is sent and has to be the certificate's; an address is not sent as a name. */

@@ -2,7 +2,7 @@ package dev.tasuki.kubernetes.container;
 
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.payload.PayloadStoreException;
@@ -112,7 +112,8 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
         stored = store.get().put(bytes);
       } catch (PayloadStoreException e) {
         // It has run, and is not to run again because its words were lost.
-        missing = Heads.text("the whole could not be stored: " + e.getMessage(), Heads.TEXT);
+        missing =
+            FlatFields.text("the whole could not be stored: " + e.getMessage(), FlatFields.TEXT);
       }
     }
     return new Written(tail, bytes.length, cut, stored, missing);
@@ -120,7 +121,7 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
 
   /** Nothing was read, and why. */
   static Written missing(String why) {
-    return new Written("", 0, false, "", Heads.text(why, Heads.TEXT));
+    return new Written("", 0, false, "", FlatFields.text(why, FlatFields.TEXT));
   }
 
   private static String tail(byte[] bytes, int most) {

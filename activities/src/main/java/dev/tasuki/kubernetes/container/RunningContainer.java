@@ -4,7 +4,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.object.Untouchable;
+import dev.tasuki.kubernetes.object.ProtectedObjects;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Container;
@@ -41,7 +41,7 @@ record RunningContainer(Pod pod, String uid, String container) {
                         RunbookError.TARGET_NOT_FOUND,
                         "cluster \"%s\" has no pod \"%s/%s\""
                             .formatted(call.target().name(), namespace, name)));
-    Untouchable.check(
+    ProtectedObjects.check(
         clients, call, action, ObjectPlace.of(Kind.POD, namespace, name), Optional.of(pod));
     List<String> all = pod.getSpec().getContainers().stream().map(Container::getName).toList();
     String which = container.isEmpty() && all.size() == 1 ? all.getFirst() : container;

@@ -5,10 +5,10 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.object.Untouchable;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.object.ProtectedObjects;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -107,7 +107,7 @@ final class StepJob {
   <O> Prepared<O> prepare(
       String action, Map<String, Object> facts, List<String> effects, Function<Ended, O> output) {
     ObjectPlace place = new ObjectPlace("batch/v1", "Job", job.getMetadata().getNamespace(), "");
-    Untouchable.check(clients, attempt.call(), action, place, Optional.empty());
+    ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
     Optional<Job> there = find();
     if (there.isPresent()) {
       return Prepared.change(
@@ -221,7 +221,7 @@ final class StepJob {
       attempt.progress(
           Map.of(
               "line",
-              Shown.text(
+              AnswerLimits.text(
                   "%s: %s"
                       .formatted(
                           shown(),
@@ -260,9 +260,11 @@ final class StepJob {
   }
 
   private static String reason(JobCondition ended) {
-    return Heads.text(
-        Heads.text(ended.getReason(), 100) + ": " + Heads.text(ended.getMessage(), Heads.TEXT),
-        Heads.TEXT);
+    return FlatFields.text(
+        FlatFields.text(ended.getReason(), 100)
+            + ": "
+            + FlatFields.text(ended.getMessage(), FlatFields.TEXT),
+        FlatFields.TEXT);
   }
 
   /** Its pods, the last one first. */

@@ -6,8 +6,8 @@ import dev.tasuki.catalogue.kubernetes.DrainNode.Blocked;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Evicted;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Output;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Skipped;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.PodFields;
-import dev.tasuki.kubernetes.view.Shown;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -187,11 +187,15 @@ final class Drain {
                         drained.pod().getMetadata().getNamespace(),
                         drained.pod().getMetadata().getName(),
                         drained.budget(),
-                        Shown.text(drained.reason())))
+                        AnswerLimits.text(drained.reason())))
             .toList();
     long count = evicted.size();
     boolean changed = count > 0 || open.values().stream().anyMatch(DrainedPod::ours);
     return new Output(
-        changed, Shown.some(evicted), count, Shown.some(skipped), Shown.some(blocked));
+        changed,
+        AnswerLimits.some(evicted),
+        count,
+        AnswerLimits.some(skipped),
+        AnswerLimits.some(blocked));
   }
 }

@@ -2,8 +2,8 @@ package dev.tasuki.kubernetes.drain;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Evicted;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.PodFields;
-import dev.tasuki.kubernetes.view.Shown;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,7 +121,7 @@ final class DrainLedger {
                         .formatted(
                             PodFields.nameOf(drained.pod()),
                             drained.budget(),
-                            Shown.text(drained.reason())))
+                            AnswerLimits.text(drained.reason())))
             .limit(3)
             .toList();
     return waiting.isEmpty() ? count : count + "; " + String.join("; ", waiting);

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes.drain;
 
 import dev.tasuki.catalogue.kubernetes.DrainPlan.Obstacle;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.PodFields;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -50,9 +50,9 @@ final class DrainObstacles {
             new Obstacle(
                 name,
                 "finalizer",
-                Heads.text(
+                FlatFields.text(
                     "it stays until these are taken off: " + String.join(", ", finalizers),
-                    Heads.TEXT)));
+                    FlatFields.TEXT)));
       }
     }
     return all;

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.kubernetes.DrainPlan.Input;
 import dev.tasuki.catalogue.kubernetes.DrainPlan.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.node.Nodes;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.PodFields;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
@@ -56,7 +56,7 @@ public record DrainPlanHand(KubernetesClients clients, InstantSource clock)
         ? 0
         : pod.getSpec().getContainers().stream()
             .map(Container::getResources)
-            .mapToDouble(of -> of == null ? 0 : Heads.amount(of.getRequests(), resource))
+            .mapToDouble(of -> of == null ? 0 : FlatFields.amount(of.getRequests(), resource))
             .sum();
   }
 }

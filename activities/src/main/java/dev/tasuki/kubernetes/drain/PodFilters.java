@@ -2,7 +2,7 @@ package dev.tasuki.kubernetes.drain;
 
 import dev.tasuki.catalogue.kubernetes.DrainNode;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Skipped;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.PodFields;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -142,7 +142,7 @@ final class PodFilters {
   static boolean terminatingForTooLong(Pod pod, DrainNode.Input input, Instant now) {
     return PodFields.terminating(pod)
         && input.skipTerminatingFor().isPresent()
-        && Heads.moment(pod.getMetadata().getDeletionTimestamp())
+        && FlatFields.moment(pod.getMetadata().getDeletionTimestamp())
             .plus(input.skipTerminatingFor().get())
             .isBefore(now);
   }

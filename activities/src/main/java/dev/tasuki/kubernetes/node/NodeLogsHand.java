@@ -9,7 +9,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
@@ -93,8 +93,8 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
         String reason = Tree.text(end, "reason");
         return new Output(
             reason.equals("Success"),
-            Heads.text(reason, 64),
-            Heads.text(Masks.over(Tree.text(end, "message")), Heads.TEXT),
+            FlatFields.text(reason, 64),
+            FlatFields.text(Masks.over(Tree.text(end, "message")), FlatFields.TEXT),
             artifact(input, attempt),
             uid);
       }

@@ -5,7 +5,7 @@ import dev.tasuki.catalogue.kubernetes.CordonNode;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.object.Untouchable;
+import dev.tasuki.kubernetes.object.ProtectedObjects;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -49,7 +49,7 @@ public final class Nodes {
    */
   Optional<Node> findToChange(ActionCall call, String action, String name) {
     Optional<Node> found = find(call, name);
-    Untouchable.check(clients, call, action, ObjectPlace.of(Kind.NODE, "", name), found);
+    ProtectedObjects.check(clients, call, action, ObjectPlace.of(Kind.NODE, "", name), found);
     return found;
   }
 

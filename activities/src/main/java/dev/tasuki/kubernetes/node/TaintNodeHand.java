@@ -10,7 +10,7 @@ import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.NodeFields;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -111,7 +111,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
       GenericKubernetesResource after) {
     return new Output(
         changed,
-        Heads.text(because, Heads.TEXT),
+        FlatFields.text(because, FlatFields.TEXT),
         before.getMetadata().getUid(),
         before.getMetadata().getResourceVersion(),
         after.getMetadata().getResourceVersion());

@@ -10,7 +10,7 @@ import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<I
       Optional<GenericKubernetesResource> after) {
     return new Output(
         because.isEmpty(),
-        Heads.text(because, Heads.TEXT),
+        FlatFields.text(because, FlatFields.TEXT),
         before.map(node -> node.getMetadata().getUid()).orElse(""),
         before.map(node -> node.getMetadata().getResourceVersion()).orElse(""),
         after.map(node -> node.getMetadata().getResourceVersion()).orElse(""));

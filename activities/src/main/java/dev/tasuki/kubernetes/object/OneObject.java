@@ -101,9 +101,9 @@ public final class OneObject {
    */
   public Optional<GenericKubernetesResource> findToChange(String action) {
     // Before it is read, too: whoever never changes it may lack even the right to read it.
-    Untouchable.check(clients, attempt.call(), action, place, Optional.empty());
+    ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
     Optional<GenericKubernetesResource> found = find();
-    Untouchable.check(clients, attempt.call(), action, place, found);
+    ProtectedObjects.check(clients, attempt.call(), action, place, found);
     return found;
   }
 

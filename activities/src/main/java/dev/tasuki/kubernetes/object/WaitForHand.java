@@ -7,8 +7,8 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Input;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
-import dev.tasuki.kubernetes.view.Heads;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -47,7 +47,7 @@ public record WaitForHand(KubernetesClients clients, InstantSource clock)
       }
       String stands =
           "%s: %s is \"%s\", waited for is \"%s\""
-              .formatted(place(input).shown(), what(input), Shown.text(is), wanted);
+              .formatted(place(input).shown(), what(input), AnswerLimits.text(is), wanted);
       if (!now.isBefore(until)) {
         throw new RunbookException(
             RunbookError.STEP_LATE,
@@ -59,7 +59,7 @@ public record WaitForHand(KubernetesClients clients, InstantSource clock)
                         : "",
                     input.within().toSeconds()));
       }
-      attempt.progress(Map.of(BEGAN, began.toString(), "line", Shown.text(stands)));
+      attempt.progress(Map.of(BEGAN, began.toString(), "line", AnswerLimits.text(stands)));
       attempt.pause(BETWEEN_LOOKS);
     }
   }
@@ -75,7 +75,7 @@ public record WaitForHand(KubernetesClients clients, InstantSource clock)
     return attempt
         .call()
         .hint()
-        .map(hint -> Heads.moment(Tree.text(hint, BEGAN)))
+        .map(hint -> FlatFields.moment(Tree.text(hint, BEGAN)))
         .filter(moment -> moment.isAfter(Instant.EPOCH))
         .orElseGet(clock::instant);
   }

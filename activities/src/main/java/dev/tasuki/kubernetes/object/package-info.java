@@ -5,7 +5,8 @@
  * <p>Enter by a hand, or, to change an object from another room, by {@link
  * dev.tasuki.kubernetes.object.OneObject} in an {@link dev.tasuki.kubernetes.object.ObjectHand}. An
  * object that a runbook names is changed through here, or by a hand that asks {@link
- * dev.tasuki.kubernetes.object.Untouchable} itself. What is true of one kind only does not come in.
+ * dev.tasuki.kubernetes.object.ProtectedObjects} itself. What is true of one kind only does not
+ * come in.
  */
 @NullMarked
 package dev.tasuki.kubernetes.object;

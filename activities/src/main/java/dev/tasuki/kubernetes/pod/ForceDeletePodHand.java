@@ -12,8 +12,8 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.NodeFields;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +58,8 @@ public record ForceDeletePodHand(KubernetesClients clients)
             ? "node %s does not say that it is ready".formatted(node)
             : "the cluster has no node \"%s\"".formatted(node));
     if (!finalizers(pod.get()).isEmpty()) {
-      effects.add("finalizers hold it: " + String.join(", ", Shown.some(finalizers(pod.get()))));
+      effects.add(
+          "finalizers hold it: " + String.join(", ", AnswerLimits.some(finalizers(pod.get()))));
     }
     return Prepared.inSteps(
         approvalFacts(input, machine), () -> effects, () -> forget(input, place, node, attempt));
@@ -77,7 +78,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
     boolean changed = place.deleteAnyVersion(input.uid(), "Background", Optional.of(0L));
     List<String> finalizers =
         ofThatUid(input, place.find())
-            .map(left -> Shown.some(finalizers(left)))
+            .map(left -> AnswerLimits.some(finalizers(left)))
             .orElseGet(List::of);
     return new Outcome<>(new Output(changed, node, finalizers), changed);
   }

@@ -1,8 +1,8 @@
 package dev.tasuki.kubernetes.pod;
 
 import dev.tasuki.kubernetes.read.Listing;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.LabelSelectors;
-import dev.tasuki.kubernetes.view.Shown;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -57,7 +57,10 @@ final class OpenPolicies {
         "THESE PODS STAY CONNECTED by %d other network policies, which allow traffic of every pod here: %s%s; narrow those first, or isolate the node"
             .formatted(
                 open.size(),
-                open.stream().limit(SHOWN).map(Shown::text).collect(Collectors.joining(", ")),
+                open.stream()
+                    .limit(SHOWN)
+                    .map(AnswerLimits::text)
+                    .collect(Collectors.joining(", ")),
                 open.size() > SHOWN ? ", …" : ""));
   }
 

@@ -10,12 +10,12 @@ import dev.tasuki.catalogue.kubernetes.PrunePods.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.kubernetes.object.ProtectedObjects;
 import dev.tasuki.kubernetes.object.Resumed;
-import dev.tasuki.kubernetes.object.Untouchable;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.PodFields;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -82,7 +82,7 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
       attempt.progress(
           Map.of(
               DELETED,
-              Shown.some(deleted),
+              AnswerLimits.some(deleted),
               COUNT,
               count,
               ASKED,
@@ -94,7 +94,7 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
         count++;
       }
     }
-    return new Outcome<>(new Output(count > 0, Shown.some(deleted), count), count > 0);
+    return new Outcome<>(new Output(count > 0, AnswerLimits.some(deleted), count), count > 0);
   }
 
   private static String key(Pod pod) {
@@ -128,7 +128,7 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
         .formatted(
             pod.getMetadata().getName(),
             pod.getStatus().getPhase(),
-            reason == null ? "" : ", " + Shown.text(reason));
+            reason == null ? "" : ", " + AnswerLimits.text(reason));
   }
 
   /** By name. */
@@ -147,10 +147,11 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
             .filter(pod -> !endedAt(pod).isAfter(latest))
             .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
             .toList();
-    Untouchable.check(
+    ProtectedObjects.check(
         clients, attempt.call(), contract().name(), place(input.namespace(), ""), Optional.empty());
     for (Pod pod : ended) {
-      Untouchable.check(clients, attempt.call(), contract().name(), place(pod), Optional.of(pod));
+      ProtectedObjects.check(
+          clients, attempt.call(), contract().name(), place(pod), Optional.of(pod));
     }
     if (ended.size() > PrunePods.MOST) {
       throw new RunbookException(
@@ -174,9 +175,9 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
         pod.getStatus().getContainerStatuses().stream()
             .map(ContainerStatus::getState)
             .filter(state -> state != null && state.getTerminated() != null)
-            .map(state -> Heads.moment(state.getTerminated().getFinishedAt()));
-    Instant started = Heads.moment(pod.getStatus().getStartTime());
-    Instant made = Heads.moment(pod.getMetadata().getCreationTimestamp());
+            .map(state -> FlatFields.moment(state.getTerminated().getFinishedAt()));
+    Instant started = FlatFields.moment(pod.getStatus().getStartTime());
+    Instant made = FlatFields.moment(pod.getMetadata().getCreationTimestamp());
     return Stream.concat(ends, Stream.of(started, made))
         .max(Comparator.naturalOrder())
         .orElse(made);

@@ -8,8 +8,8 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Metadata;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -55,7 +55,7 @@ final class Quarantine {
       if (!NAME.matcher(name).matches()) {
         throw new RunbookException(
             RunbookError.INPUT_INVALID,
-            "\"pods\" has \"%s\", which is no name of a pod".formatted(Shown.text(name)));
+            "\"pods\" has \"%s\", which is no name of a pod".formatted(AnswerLimits.text(name)));
       }
     }
   }
@@ -142,7 +142,8 @@ final class Quarantine {
             other -> {
               throw new RunbookException(
                   RunbookError.TARGET_CONFLICT,
-                  "%s is in the quarantine of \"%s\" already".formatted(shown, Shown.text(other)));
+                  "%s is in the quarantine of \"%s\" already"
+                      .formatted(shown, AnswerLimits.text(other)));
             });
   }
 

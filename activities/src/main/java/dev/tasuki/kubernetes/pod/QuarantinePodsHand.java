@@ -10,8 +10,8 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.RunMark;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Metadata;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -140,8 +140,8 @@ public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHan
     return "pod %s loses its labels %s%s%s"
         .formatted(
             name,
-            Shown.text(quarantine.labels(pod).toString()),
-            owner.isEmpty() ? "" : ", and %s makes another one".formatted(Shown.text(owner)),
+            AnswerLimits.text(quarantine.labels(pod).toString()),
+            owner.isEmpty() ? "" : ", and %s makes another one".formatted(AnswerLimits.text(owner)),
             Tree.yes(pod, "spec", "hostNetwork")
                 ? "; IT IS ON ITS NODE'S NETWORK, WHERE NO POLICY HOLDS: isolate the node"
                 : "");

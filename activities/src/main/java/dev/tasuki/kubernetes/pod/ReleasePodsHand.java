@@ -9,7 +9,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.Conflicts;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
@@ -53,7 +53,8 @@ public record ReleasePodsHand(KubernetesClients clients) implements ObjectHand<I
 
   private static String effect(Quarantine quarantine, GenericKubernetesResource pod) {
     return "pod %s is connected again, with the labels %s; what selects them takes it back"
-        .formatted(pod.getMetadata().getName(), Shown.text(quarantine.labels(pod).toString()));
+        .formatted(
+            pod.getMetadata().getName(), AnswerLimits.text(quarantine.labels(pod).toString()));
   }
 
   private Outcome<Output> release(

@@ -29,7 +29,7 @@ final class FlatAccess {
     Map<String, String> annotations = account.getMetadata().getAnnotations();
     return new FlatAccount(
         head,
-        Heads.text(annotations == null ? null : annotations.get(ROLE), 2048),
+        FlatFields.text(annotations == null ? null : annotations.get(ROLE), 2048),
         !Boolean.FALSE.equals(account.getAutomountServiceAccountToken()));
   }
 
@@ -42,7 +42,7 @@ final class FlatAccess {
   }
 
   private static String role(@Nullable RoleRef role) {
-    return role == null ? "" : Heads.text(role.getKind() + "/" + role.getName(), 320);
+    return role == null ? "" : FlatFields.text(role.getKind() + "/" + role.getName(), 320);
   }
 
   private static List<String> subjects(List<Subject> subjects) {
@@ -53,7 +53,7 @@ final class FlatAccess {
                 one.getNamespace() == null
                     ? one.getKind() + "/" + one.getName()
                     : one.getKind() + "/" + one.getNamespace() + "/" + one.getName())
-        .map(text -> Heads.text(text, Heads.TEXT))
+        .map(text -> FlatFields.text(text, FlatFields.TEXT))
         .toList();
   }
 
@@ -92,8 +92,8 @@ final class FlatAccess {
   private static FlatWebhooks of(ObjectHead head, List<Webhook> webhooks) {
     return new FlatWebhooks(
         head,
-        Heads.some(webhooks.stream().map(Webhook::name)),
-        Heads.some(webhooks.stream().flatMap(one -> service(one.client())).distinct()),
+        FlatFields.some(webhooks.stream().map(Webhook::name)),
+        FlatFields.some(webhooks.stream().flatMap(one -> service(one.client())).distinct()),
         webhooks.stream().anyMatch(Webhook::fails),
         webhooks.stream().mapToLong(Webhook::seconds).max().orElse(0));
   }

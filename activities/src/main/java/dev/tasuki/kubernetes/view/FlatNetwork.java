@@ -30,16 +30,19 @@ final class FlatNetwork {
     }
     return new FlatService(
         head,
-        Heads.text(spec.getType(), 32),
-        Heads.text(spec.getClusterIP(), 64),
+        FlatFields.text(spec.getType(), 32),
+        FlatFields.text(spec.getClusterIP(), 64),
         address,
-        spec.getPorts().stream().limit(PORTS).map(port -> Heads.number(port.getPort())).toList(),
-        Heads.bounded(spec.getSelector()));
+        spec.getPorts().stream()
+            .limit(PORTS)
+            .map(port -> FlatFields.number(port.getPort()))
+            .toList(),
+        FlatFields.bounded(spec.getSelector()));
   }
 
   private static String address(LoadBalancerIngress ingress) {
-    return Heads.text(
-        ingress.getHostname() == null ? ingress.getIp() : ingress.getHostname(), Heads.NAME);
+    return FlatFields.text(
+        ingress.getHostname() == null ? ingress.getIp() : ingress.getHostname(), FlatFields.NAME);
   }
 
   static FlatEndpoints of(ObjectHead head, EndpointSlice slice) {
@@ -47,7 +50,7 @@ final class FlatNetwork {
     long ready = slice.getEndpoints().stream().filter(FlatNetwork::ready).count();
     return new FlatEndpoints(
         head,
-        Heads.text(labels == null ? null : labels.get(SERVICE), Heads.NAME),
+        FlatFields.text(labels == null ? null : labels.get(SERVICE), FlatFields.NAME),
         ready,
         slice.getEndpoints().size() - ready);
   }

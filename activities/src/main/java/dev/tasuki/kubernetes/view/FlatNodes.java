@@ -29,15 +29,15 @@ final class FlatNodes {
     Map<String, Quantity> allocatable = Map.of();
     if (node.getStatus() != null) {
       for (NodeCondition condition : node.getStatus().getConditions()) {
-        conditions.put(condition.getType(), Heads.text(condition.getStatus(), 32));
+        conditions.put(condition.getType(), FlatFields.text(condition.getStatus(), 32));
         if ("Ready".equals(condition.getType())) {
-          readySince = Heads.moment(condition.getLastTransitionTime());
+          readySince = FlatFields.moment(condition.getLastTransitionTime());
         }
       }
       NodeSystemInfo info = node.getStatus().getNodeInfo();
       if (info != null) {
-        kubelet = Heads.text(info.getKubeletVersion(), 64);
-        image = Heads.text(info.getOsImage(), 128);
+        kubelet = FlatFields.text(info.getKubeletVersion(), 64);
+        image = FlatFields.text(info.getOsImage(), 128);
       }
       if (node.getStatus().getAllocatable() != null) {
         allocatable = node.getStatus().getAllocatable();
@@ -47,8 +47,8 @@ final class FlatNodes {
         head,
         "True".equals(conditions.get("Ready")),
         NodeFields.unschedulable(node),
-        Heads.text(NodeFields.cordonedBy(node), Heads.TEXT),
-        Heads.text(NodeFields.providerId(node), Heads.TEXT),
+        FlatFields.text(NodeFields.cordonedBy(node), FlatFields.TEXT),
+        FlatFields.text(NodeFields.providerId(node), FlatFields.TEXT),
         NodeFields.instanceId(node),
         conditions,
         readySince,
@@ -58,25 +58,25 @@ final class FlatNodes {
         kubelet,
         image,
         minor(kubelet),
-        Heads.amount(allocatable, "cpu"),
-        Heads.whole(allocatable, "memory"),
-        Heads.whole(allocatable, "pods"));
+        FlatFields.amount(allocatable, "cpu"),
+        FlatFields.whole(allocatable, "memory"),
+        FlatFields.whole(allocatable, "pods"));
   }
 
   private static List<String> taints(Node node) {
     if (node.getSpec() == null || node.getSpec().getTaints() == null) {
       return List.of();
     }
-    return Heads.some(node.getSpec().getTaints().stream().map(FlatNodes::written));
+    return FlatFields.some(node.getSpec().getTaints().stream().map(FlatNodes::written));
   }
 
   private static String written(Taint taint) {
-    return taint.getKey() + "=" + Heads.text(taint.getValue(), 63) + ":" + taint.getEffect();
+    return taint.getKey() + "=" + FlatFields.text(taint.getValue(), 63) + ":" + taint.getEffect();
   }
 
   private static String label(Node node, String key) {
     Map<String, String> labels = node.getMetadata().getLabels();
-    return Heads.text(labels == null ? null : labels.get(key), 63);
+    return FlatFields.text(labels == null ? null : labels.get(key), 63);
   }
 
   /** The minor version of Kubernetes; 0 if the text is no version of it. */

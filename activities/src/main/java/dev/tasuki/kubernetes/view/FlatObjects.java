@@ -73,7 +73,7 @@ public final class FlatObjects {
 
   /** Lists leave the kind of their items out. */
   private static KubernetesObject of(String kind, HasMetadata object, Predicate<String> labelKeys) {
-    ObjectHead head = Heads.of(kind, object.getMetadata(), labelKeys);
+    ObjectHead head = FlatFields.of(kind, object.getMetadata(), labelKeys);
     return switch (object) {
       case Node node -> FlatNodes.of(head, node);
       case Pod pod -> FlatPods.of(head, pod);
@@ -104,7 +104,7 @@ public final class FlatObjects {
   public static CustomObject custom(String apiVersion, String kind, ObjectNode object) {
     // Items of a list do not say what they are, and by that Secrets are known.
     object.put("apiVersion", apiVersion).put("kind", kind);
-    ObjectNode shown = (ObjectNode) Hidden.in(object);
+    ObjectNode shown = (ObjectNode) CredentialMasking.in(object);
     if (shown.get("metadata") instanceof ObjectNode metadata) {
       metadata.remove("managedFields");
       if (metadata.get("annotations") instanceof ObjectNode annotations) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Reads pods. */
 final class FlatPods {
   private static final Comparator<ContainerStateTerminated> BY_TIME =
-      Comparator.comparing(ended -> Heads.moment(ended.getFinishedAt()));
+      Comparator.comparing(ended -> FlatFields.moment(ended.getFinishedAt()));
 
   private FlatPods() {}
 
@@ -31,30 +31,31 @@ final class FlatPods {
     return new FlatPod(
         head,
         PodFields.ready(pod),
-        Heads.text(status.getPhase(), 32),
-        Heads.text(spec.getNodeName(), Heads.NAME),
-        containers.stream().mapToLong(one -> Heads.number(one.getRestartCount())).sum(),
-        Heads.text(status.getReason(), 128),
-        Heads.text(status.getMessage(), Heads.TEXT),
+        FlatFields.text(status.getPhase(), 32),
+        FlatFields.text(spec.getNodeName(), FlatFields.NAME),
+        containers.stream().mapToLong(one -> FlatFields.number(one.getRestartCount())).sum(),
+        FlatFields.text(status.getReason(), 128),
+        FlatFields.text(status.getMessage(), FlatFields.TEXT),
         waiting(containers),
-        ended.map(one -> Heads.text(one.getReason(), 128)).orElse(""),
-        Heads.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse("")),
-        Heads.text(spec.getServiceAccountName(), Heads.NAME),
-        Heads.text(spec.getPriorityClassName(), Heads.NAME),
-        Heads.text(status.getQosClass(), 32),
+        ended.map(one -> FlatFields.text(one.getReason(), 128)).orElse(""),
+        FlatFields.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse("")),
+        FlatFields.text(spec.getServiceAccountName(), FlatFields.NAME),
+        FlatFields.text(spec.getPriorityClassName(), FlatFields.NAME),
+        FlatFields.text(status.getQosClass(), 32),
         spec.getContainers().stream()
-            .mapToDouble(one -> Heads.amount(requests(one).getRequests(), "cpu"))
+            .mapToDouble(one -> FlatFields.amount(requests(one).getRequests(), "cpu"))
             .sum(),
         spec.getContainers().stream()
-            .mapToLong(one -> Heads.whole(requests(one).getRequests(), "memory"))
+            .mapToLong(one -> FlatFields.whole(requests(one).getRequests(), "memory"))
             .sum(),
         memoryLimit(spec.getContainers()),
         spec.getVolumes().stream().anyMatch(volume -> volume.getEmptyDir() != null),
-        Heads.some(
+        FlatFields.some(
             spec.getVolumes().stream()
                 .filter(volume -> volume.getPersistentVolumeClaim() != null)
                 .map(volume -> volume.getPersistentVolumeClaim().getClaimName())),
-        Heads.some(spec.getContainers().stream().map(one -> Heads.text(one.getImage(), 512))));
+        FlatFields.some(
+            spec.getContainers().stream().map(one -> FlatFields.text(one.getImage(), 512))));
   }
 
   static ResourceRequirements requests(Container container) {
@@ -65,7 +66,7 @@ final class FlatPods {
   private static long memoryLimit(List<Container> containers) {
     long[] limits =
         containers.stream()
-            .mapToLong(one -> Heads.whole(requests(one).getLimits(), "memory"))
+            .mapToLong(one -> FlatFields.whole(requests(one).getLimits(), "memory"))
             .toArray();
     long together = 0;
     for (long limit : limits) {
@@ -81,7 +82,7 @@ final class FlatPods {
     return containers.stream()
         .map(ContainerStatus::getState)
         .filter(state -> state != null && state.getWaiting() != null)
-        .map(state -> Heads.text(state.getWaiting().getReason(), 128))
+        .map(state -> FlatFields.text(state.getWaiting().getReason(), 128))
         .findFirst()
         .orElse("");
   }

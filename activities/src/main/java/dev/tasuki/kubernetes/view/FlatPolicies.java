@@ -31,15 +31,15 @@ final class FlatPolicies {
   static FlatBudget of(ObjectHead head, PodDisruptionBudget budget) {
     PodDisruptionBudgetStatus status =
         Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
-    long allowed = Heads.number(status.getDisruptionsAllowed());
+    long allowed = FlatFields.number(status.getDisruptionsAllowed());
     return new FlatBudget(
         head,
         allowed > 0,
         allowed,
-        Heads.number(status.getCurrentHealthy()),
-        Heads.number(status.getDesiredHealthy()),
-        Heads.number(status.getExpectedPods()),
-        Heads.matchLabels(budget.getSpec() == null ? null : budget.getSpec().getSelector()));
+        FlatFields.number(status.getCurrentHealthy()),
+        FlatFields.number(status.getDesiredHealthy()),
+        FlatFields.number(status.getExpectedPods()),
+        FlatFields.matchLabels(budget.getSpec() == null ? null : budget.getSpec().getSelector()));
   }
 
   static FlatAutoscaler of(ObjectHead head, HorizontalPodAutoscaler autoscaler) {
@@ -51,11 +51,11 @@ final class FlatPolicies {
     Integer least = spec.getMinReplicas();
     return new FlatAutoscaler(
         head,
-        scales == null ? "" : Heads.text(scales.getKind() + "/" + scales.getName(), 320),
+        scales == null ? "" : FlatFields.text(scales.getKind() + "/" + scales.getName(), 320),
         least == null ? 1 : least,
-        Heads.number(spec.getMaxReplicas()),
-        Heads.number(status.getCurrentReplicas()),
-        Heads.number(status.getDesiredReplicas()),
+        FlatFields.number(spec.getMaxReplicas()),
+        FlatFields.number(status.getCurrentReplicas()),
+        FlatFields.number(status.getDesiredReplicas()),
         status.getConditions().stream()
             .anyMatch(
                 one -> "ScalingLimited".equals(one.getType()) && "True".equals(one.getStatus())));
@@ -66,16 +66,16 @@ final class FlatPolicies {
     String named = "";
     if (about != null) {
       String namespace = about.getNamespace() == null ? "" : about.getNamespace() + "/";
-      named = Heads.text(about.getKind() + " " + namespace + about.getName(), Heads.TEXT);
+      named = FlatFields.text(about.getKind() + " " + namespace + about.getName(), FlatFields.TEXT);
     }
     Integer series = event.getSeries() == null ? null : event.getSeries().getCount();
     return new FlatEvent(
         head,
         named,
-        Heads.text(event.getReason(), 128),
-        Heads.text(event.getMessage(), Heads.TEXT),
-        Heads.text(event.getType(), 32),
-        Math.max(1, Math.max(Heads.number(event.getCount()), Heads.number(series))),
+        FlatFields.text(event.getReason(), 128),
+        FlatFields.text(event.getMessage(), FlatFields.TEXT),
+        FlatFields.text(event.getType(), 32),
+        Math.max(1, Math.max(FlatFields.number(event.getCount()), FlatFields.number(series))),
         lastSeen(head, event));
   }
 
@@ -86,9 +86,9 @@ final class FlatPolicies {
             : event.getSeries().getLastObservedTime().getTime();
     @Nullable String at = event.getEventTime() == null ? null : event.getEventTime().getTime();
     return Stream.of(
-            Heads.moment(observed),
-            Heads.moment(event.getLastTimestamp()),
-            Heads.moment(at),
+            FlatFields.moment(observed),
+            FlatFields.moment(event.getLastTimestamp()),
+            FlatFields.moment(at),
             head.created())
         .max(Instant::compareTo)
         .orElse(head.created());
@@ -97,15 +97,16 @@ final class FlatPolicies {
   static FlatNamespace of(ObjectHead head, Namespace namespace) {
     return new FlatNamespace(
         head,
-        Heads.text(namespace.getStatus() == null ? null : namespace.getStatus().getPhase(), 32));
+        FlatFields.text(
+            namespace.getStatus() == null ? null : namespace.getStatus().getPhase(), 32));
   }
 
   static FlatLease of(ObjectHead head, Lease lease) {
     LeaseSpec spec = Objects.requireNonNullElseGet(lease.getSpec(), LeaseSpec::new);
     return new FlatLease(
         head,
-        Heads.text(spec.getHolderIdentity(), Heads.TEXT),
-        Heads.moment(spec.getRenewTime()),
-        Heads.number(spec.getLeaseDurationSeconds()));
+        FlatFields.text(spec.getHolderIdentity(), FlatFields.TEXT),
+        FlatFields.moment(spec.getRenewTime()),
+        FlatFields.number(spec.getLeaseDurationSeconds()));
   }
 }

@@ -26,17 +26,17 @@ final class FlatStorage {
         Objects.requireNonNullElseGet(claim.getSpec(), PersistentVolumeClaimSpec::new);
     PersistentVolumeClaimStatus status =
         Objects.requireNonNullElseGet(claim.getStatus(), PersistentVolumeClaimStatus::new);
-    String phase = Heads.text(status.getPhase(), 32);
+    String phase = FlatFields.text(status.getPhase(), 32);
     return new FlatClaim(
         head,
         phase.equals("Bound"),
         phase,
-        Heads.text(spec.getVolumeName(), Heads.NAME),
-        Heads.text(spec.getStorageClassName(), Heads.NAME),
-        Heads.whole(
+        FlatFields.text(spec.getVolumeName(), FlatFields.NAME),
+        FlatFields.text(spec.getStorageClassName(), FlatFields.NAME),
+        FlatFields.whole(
             spec.getResources() == null ? null : spec.getResources().getRequests(), "storage"),
-        Heads.whole(status.getCapacity(), "storage"),
-        Heads.some(spec.getAccessModes().stream()));
+        FlatFields.whole(status.getCapacity(), "storage"),
+        FlatFields.some(spec.getAccessModes().stream()));
   }
 
   static FlatVolume of(ObjectHead head, PersistentVolume volume) {
@@ -45,18 +45,18 @@ final class FlatStorage {
     ObjectReference claim = spec.getClaimRef();
     String id = "";
     if (spec.getCsi() != null) {
-      id = Heads.text(spec.getCsi().getVolumeHandle(), Heads.TEXT);
+      id = FlatFields.text(spec.getCsi().getVolumeHandle(), FlatFields.TEXT);
     } else if (spec.getAwsElasticBlockStore() != null) {
-      id = Heads.text(spec.getAwsElasticBlockStore().getVolumeID(), Heads.TEXT);
+      id = FlatFields.text(spec.getAwsElasticBlockStore().getVolumeID(), FlatFields.TEXT);
     }
     return new FlatVolume(
         head,
-        Heads.text(volume.getStatus() == null ? null : volume.getStatus().getPhase(), 32),
-        claim == null ? "" : Heads.text(claim.getNamespace() + "/" + claim.getName(), 320),
-        Heads.text(spec.getStorageClassName(), Heads.NAME),
-        Heads.text(spec.getPersistentVolumeReclaimPolicy(), 32),
+        FlatFields.text(volume.getStatus() == null ? null : volume.getStatus().getPhase(), 32),
+        claim == null ? "" : FlatFields.text(claim.getNamespace() + "/" + claim.getName(), 320),
+        FlatFields.text(spec.getStorageClassName(), FlatFields.NAME),
+        FlatFields.text(spec.getPersistentVolumeReclaimPolicy(), 32),
         id,
-        Heads.whole(spec.getCapacity(), "storage"),
+        FlatFields.whole(spec.getCapacity(), "storage"),
         spec.getLocal() != null || spec.getHostPath() != null);
   }
 
@@ -67,15 +67,15 @@ final class FlatStorage {
         Objects.requireNonNullElseGet(attachment.getStatus(), VolumeAttachmentStatus::new);
     return new FlatAttachment(
         head,
-        Heads.yes(status.getAttached()),
-        Heads.text(spec.getNodeName(), Heads.NAME),
-        Heads.text(
+        FlatFields.yes(status.getAttached()),
+        FlatFields.text(spec.getNodeName(), FlatFields.NAME),
+        FlatFields.text(
             spec.getSource() == null ? null : spec.getSource().getPersistentVolumeName(),
-            Heads.NAME),
+            FlatFields.NAME),
         Stream.of(status.getDetachError(), status.getAttachError())
             .filter(Objects::nonNull)
             .map(VolumeError::getMessage)
-            .map(message -> Heads.text(message, Heads.TEXT))
+            .map(message -> FlatFields.text(message, FlatFields.TEXT))
             .findFirst()
             .orElse(""));
   }

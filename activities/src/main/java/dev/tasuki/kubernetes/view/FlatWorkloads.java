@@ -53,15 +53,15 @@ final class FlatWorkloads {
     Counts counts =
         new Counts(
             wanted(spec.getReplicas()),
-            Heads.number(status.getReadyReplicas()),
-            Heads.number(status.getUpdatedReplicas()),
-            Heads.number(status.getAvailableReplicas()),
+            FlatFields.number(status.getReadyReplicas()),
+            FlatFields.number(status.getUpdatedReplicas()),
+            FlatFields.number(status.getAvailableReplicas()),
             seen(deployment, status.getObservedGeneration()));
     return flat(
         head,
         deployment,
         counts,
-        Heads.yes(spec.getPaused()),
+        FlatFields.yes(spec.getPaused()),
         spec.getSelector(),
         spec.getTemplate());
   }
@@ -76,11 +76,11 @@ final class FlatWorkloads {
     Counts counts =
         new Counts(
             wanted(spec.getReplicas()),
-            Heads.number(status.getReadyReplicas()),
+            FlatFields.number(status.getReadyReplicas()),
             sameRevision
-                ? Heads.number(status.getCurrentReplicas())
-                : Heads.number(status.getUpdatedReplicas()),
-            Heads.number(status.getAvailableReplicas()),
+                ? FlatFields.number(status.getCurrentReplicas())
+                : FlatFields.number(status.getUpdatedReplicas()),
+            FlatFields.number(status.getAvailableReplicas()),
             seen(set, status.getObservedGeneration()));
     return flat(head, set, counts, false, spec.getSelector(), spec.getTemplate());
   }
@@ -90,10 +90,10 @@ final class FlatWorkloads {
     DaemonSetStatus status = Objects.requireNonNullElseGet(set.getStatus(), DaemonSetStatus::new);
     Counts counts =
         new Counts(
-            Heads.number(status.getDesiredNumberScheduled()),
-            Heads.number(status.getNumberReady()),
-            Heads.number(status.getUpdatedNumberScheduled()),
-            Heads.number(status.getNumberAvailable()),
+            FlatFields.number(status.getDesiredNumberScheduled()),
+            FlatFields.number(status.getNumberReady()),
+            FlatFields.number(status.getUpdatedNumberScheduled()),
+            FlatFields.number(status.getNumberAvailable()),
             seen(set, status.getObservedGeneration()));
     return flat(head, set, counts, false, spec.getSelector(), spec.getTemplate());
   }
@@ -104,9 +104,9 @@ final class FlatWorkloads {
     Counts counts =
         new Counts(
             wanted(spec.getReplicas()),
-            Heads.number(status.getReadyReplicas()),
-            Heads.number(status.getReplicas()),
-            Heads.number(status.getAvailableReplicas()),
+            FlatFields.number(status.getReadyReplicas()),
+            FlatFields.number(status.getReplicas()),
+            FlatFields.number(status.getAvailableReplicas()),
             seen(set, status.getObservedGeneration()));
     return flat(head, set, counts, false, spec.getSelector(), spec.getTemplate());
   }
@@ -131,8 +131,9 @@ final class FlatWorkloads {
         counts.available(),
         paused,
         revision(object),
-        Heads.matchLabels(selector),
-        Heads.some(containers.stream().map(one -> Heads.text(one.getImage(), Heads.TEXT))),
+        FlatFields.matchLabels(selector),
+        FlatFields.some(
+            containers.stream().map(one -> FlatFields.text(one.getImage(), FlatFields.TEXT))),
         containers.stream().limit(CONTAINERS).map(FlatWorkloads::container).toList(),
         managed(object));
   }
@@ -141,12 +142,12 @@ final class FlatWorkloads {
     Map<String, Quantity> requests = FlatPods.requests(one).getRequests();
     Map<String, Quantity> limits = FlatPods.requests(one).getLimits();
     return new FlatContainer(
-        Heads.text(one.getName(), 63),
-        Heads.text(one.getImage(), Heads.TEXT),
-        Heads.amount(requests, "cpu"),
-        Heads.amount(limits, "cpu"),
-        Heads.whole(requests, "memory"),
-        Heads.whole(limits, "memory"));
+        FlatFields.text(one.getName(), 63),
+        FlatFields.text(one.getImage(), FlatFields.TEXT),
+        FlatFields.amount(requests, "cpu"),
+        FlatFields.amount(limits, "cpu"),
+        FlatFields.whole(requests, "memory"),
+        FlatFields.whole(limits, "memory"));
   }
 
   private static long wanted(@Nullable Integer replicas) {

@@ -50,6 +50,6 @@ public final class ManagingTools {
   }
 
   private static ManagedBy by(String tool, String name, String namespace) {
-    return new ManagedBy(tool, Heads.text(name, 320), Heads.text(namespace, 63));
+    return new ManagedBy(tool, FlatFields.text(name, 320), FlatFields.text(namespace, 63));
   }
 }

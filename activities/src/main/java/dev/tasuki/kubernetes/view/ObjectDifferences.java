@@ -66,7 +66,8 @@ public final class ObjectDifferences {
    * @param manifest with its kind, by which Secrets are known
    */
   public static List<String> of(Object manifest) {
-    SortedMap<String, JsonNode> fields = fields(Hidden.in(Json.mapper().valueToTree(manifest)));
+    SortedMap<String, JsonNode> fields =
+        fields(CredentialMasking.in(Json.mapper().valueToTree(manifest)));
     return bounded(
         fields.keySet().stream()
             .map(path -> plain(path, PATH) + ": " + shown(fields, path))
@@ -85,7 +86,7 @@ public final class ObjectDifferences {
 
   /** Four digits tell that a value changed, and too little to guess it by. */
   private static JsonNode masked(JsonNode object, String salt) {
-    return Hidden.in(
+    return CredentialMasking.in(
         object, (path, value) -> "(hidden #" + checksum(salt + path + "=" + value, 4) + ")");
   }
 

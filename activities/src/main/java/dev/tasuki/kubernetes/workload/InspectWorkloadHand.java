@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.kubernetes.InspectWorkload.Input;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.LabelSelectors;
 import dev.tasuki.kubernetes.view.ManagingTools;
 import dev.tasuki.kubernetes.view.Metadata;
@@ -119,7 +119,7 @@ public record InspectWorkloadHand(KubernetesClients clients) implements ReadingH
 
   private static List<String> nodes(List<Pod> pods) {
     return pods.stream()
-        .map(pod -> Heads.text(pod.getSpec().getNodeName(), Heads.NAME))
+        .map(pod -> FlatFields.text(pod.getSpec().getNodeName(), FlatFields.NAME))
         .distinct()
         .toList();
   }
@@ -156,7 +156,7 @@ public record InspectWorkloadHand(KubernetesClients clients) implements ReadingH
         .stream()
         .filter(budget -> budget.getStatus() != null && budget.getSpec().getSelector() != null)
         .filter(budget -> LabelSelectors.fits(budget.getSpec().getSelector(), labels))
-        .mapToLong(budget -> Heads.number(budget.getStatus().getDesiredHealthy()))
+        .mapToLong(budget -> FlatFields.number(budget.getStatus().getDesiredHealthy()))
         .max()
         .orElse(Math.max(1, wanted * 3 / 4));
   }

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Symptom;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.kubernetes.view.PodFields;
 import io.fabric8.kubernetes.api.model.Container;
@@ -77,17 +77,18 @@ final class PodSymptoms {
     ContainerStateTerminated ended = ended(status).orElseGet(ContainerStateTerminated::new);
     return new Symptom(
         pod.getMetadata().getName(),
-        Heads.text(pod.getSpec().getNodeName(), Heads.NAME),
-        Heads.text(status.getName(), 63),
+        FlatFields.text(pod.getSpec().getNodeName(), FlatFields.NAME),
+        FlatFields.text(status.getName(), 63),
         pod.getSpec().getInitContainers().stream().anyMatch(named),
-        Heads.text(waiting.map(ContainerStateWaiting::getReason).orElse(reason), 128),
-        Heads.text(
-            Masks.over(waiting.map(ContainerStateWaiting::getMessage).orElse(message)), Heads.TEXT),
-        Heads.text(ended.getReason(), 128),
-        Heads.number(ended.getExitCode()),
-        Heads.number(status.getRestartCount()),
-        Math.round(Heads.amount(resources.getRequests(), "memory")),
-        Math.round(Heads.amount(resources.getLimits(), "memory")));
+        FlatFields.text(waiting.map(ContainerStateWaiting::getReason).orElse(reason), 128),
+        FlatFields.text(
+            Masks.over(waiting.map(ContainerStateWaiting::getMessage).orElse(message)),
+            FlatFields.TEXT),
+        FlatFields.text(ended.getReason(), 128),
+        FlatFields.number(ended.getExitCode()),
+        FlatFields.number(status.getRestartCount()),
+        Math.round(FlatFields.amount(resources.getRequests(), "memory")),
+        Math.round(FlatFields.amount(resources.getLimits(), "memory")));
   }
 
   private static Stream<ContainerStatus> statuses(Pod pod) {
@@ -110,7 +111,7 @@ final class PodSymptoms {
   /** An init container that did its work has not ended in this sense. */
   private static Optional<ContainerStateTerminated> ended(ContainerStatus status) {
     return ended(status.getState())
-        .filter(end -> Heads.number(end.getExitCode()) != 0)
+        .filter(end -> FlatFields.number(end.getExitCode()) != 0)
         .or(() -> ended(status.getLastState()));
   }
 
@@ -119,6 +120,6 @@ final class PodSymptoms {
   }
 
   private static Instant time(Optional<ContainerStateTerminated> ended) {
-    return Heads.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse(""));
+    return FlatFields.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse(""));
   }
 }

@@ -3,9 +3,9 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.InspectWorkload.Release;
 import dev.tasuki.catalogue.kubernetes.Rollout;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
-import dev.tasuki.kubernetes.view.Shown;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.kubernetes.workload.Revisions.Revision;
 import java.time.Instant;
@@ -45,14 +45,14 @@ final class Releases {
         previous.get().number(),
         Stream.of("initContainers", "containers")
             .flatMap(key -> Tree.maps(before, "spec", key).stream())
-            .map(container -> Heads.text(Tree.text(container, "image"), Heads.TEXT))
+            .map(container -> FlatFields.text(Tree.text(container, "image"), FlatFields.TEXT))
             .distinct()
             .limit(50)
             .toList(),
         Templates.differences(before, template).stream()
             .limit(10)
             .map(Masks::over)
-            .map(Shown::text)
+            .map(AnswerLimits::text)
             .toList(),
         !schema(before).equals(schema(template)));
   }

@@ -3,7 +3,7 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
@@ -88,7 +88,7 @@ final class Revisions {
     String number = Metadata.annotation(replicaSet, DEPLOYMENT_REVISION);
     return new Revision(
         replicaSet.getMetadata().getName(),
-        Heads.moment(replicaSet.getMetadata().getCreationTimestamp()),
+        FlatFields.moment(replicaSet.getMetadata().getCreationTimestamp()),
         number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0,
         Templates.asAskedFor(Workloads.template(replicaSet)));
   }
@@ -96,7 +96,7 @@ final class Revisions {
   private static Revision ofControllerRevision(GenericKubernetesResource revision) {
     return new Revision(
         revision.getMetadata().getName(),
-        Heads.moment(revision.getMetadata().getCreationTimestamp()),
+        FlatFields.moment(revision.getMetadata().getCreationTimestamp()),
         Tree.number(revision, "revision"),
         Templates.asAskedFor(Tree.map(revision, "data", "spec", "template")));
   }

@@ -8,7 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
 /** Restarts, rolls back, pauses and resumes a workload. */
@@ -50,7 +50,7 @@ public record RolloutHand(KubernetesClients clients) implements ObjectHand<Input
         after.getMetadata().getUid(),
         generation == null ? 0 : generation,
         change.revision(),
-        Heads.text(change.because(), Heads.TEXT),
+        FlatFields.text(change.because(), FlatFields.TEXT),
         before.getMetadata().getResourceVersion(),
         after.getMetadata().getResourceVersion());
   }

@@ -8,7 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.PodFields;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -68,7 +68,7 @@ public record RolloutStatusHand(KubernetesClients clients, InstantSource clock)
       Instant since =
           pod.getStatus().getConditions().stream()
               .filter(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus()))
-              .map(one -> Heads.moment(one.getLastTransitionTime()))
+              .map(one -> FlatFields.moment(one.getLastTransitionTime()))
               .findFirst()
               .orElse(Instant.EPOCH);
       if (since.equals(Instant.EPOCH)) {

@@ -1,7 +1,7 @@
 package dev.tasuki.kubernetes.workload;
 
 import dev.tasuki.json.Json;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,11 +132,11 @@ final class Templates {
   private static String shown(@Nullable Object value) {
     return switch (value) {
       case null -> "nothing";
-      case String text -> Heads.text(text, SHOWN);
+      case String text -> FlatFields.text(text, SHOWN);
       // It may hold a container with its environment.
       case Map<?, ?> map -> map.size() + " fields";
       case List<?> list -> list.size() + " entries";
-      case Object other -> Heads.text(String.valueOf(other), SHOWN);
+      case Object other -> FlatFields.text(String.valueOf(other), SHOWN);
     };
   }
 }

@@ -8,7 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.read.ApiPaths;
 import dev.tasuki.kubernetes.read.Listing;
-import dev.tasuki.kubernetes.view.Heads;
+import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.ManagingTools;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.problem.RunbookError;
@@ -75,7 +75,7 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
         .stream()
         .filter(PodSymptoms::evicted)
         .map(Pod::getMetadata)
-        .max(Comparator.comparing(pod -> Heads.moment(pod.getCreationTimestamp())))
+        .max(Comparator.comparing(pod -> FlatFields.moment(pod.getCreationTimestamp())))
         .flatMap(pod -> object("Pod", pod.getNamespace(), pod.getName()).find());
   }
 

@@ -3,7 +3,7 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.kubernetes.object.Kinds;
 import dev.tasuki.kubernetes.object.ObjectPlace;
-import dev.tasuki.kubernetes.view.Shown;
+import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -52,7 +52,7 @@ final class Workloads {
           throw new RunbookException(
               RunbookError.TARGET_INVALID,
               "a selector has the operator \"%s\", which Tasuki does not know"
-                  .formatted(Shown.text(other)));
+                  .formatted(AnswerLimits.text(other)));
     };
   }
 

@@ -3,8 +3,8 @@ package dev.tasuki.kubernetes.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tasuki.activity.Doorman;
 import dev.tasuki.activity.FailureReader;
+import dev.tasuki.activity.FaultyServer;
 import dev.tasuki.activity.NetworkFailures;
 import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
@@ -42,9 +42,10 @@ class KubernetesSendsOnceTest {
         .findFirst();
   }
 
-  private static void once(Doorman.Manner manner, Consumer<KubernetesClient> change)
+  private static void once(FaultyServer.Manner manner, Consumer<KubernetesClient> change)
       throws IOException {
-    try (Doorman server = new Doorman(manner, NODE, request -> !request.startsWith("GET"));
+    try (FaultyServer server =
+            new FaultyServer(manner, NODE, request -> !request.startsWith("GET"));
         KubernetesClient client = client(server.url())) {
       // A connection that is open already is where clients like to try once more.
       assertThat(client.nodes().withName("n1").get()).isNotNull();
@@ -56,7 +57,7 @@ class KubernetesSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void aPatchIsSentOnce(Doorman.Manner manner) throws IOException {
+  void aPatchIsSentOnce(FaultyServer.Manner manner) throws IOException {
     once(
         manner,
         client ->
@@ -66,7 +67,7 @@ class KubernetesSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void anApplyIsSentOnce(Doorman.Manner manner) throws IOException {
+  void anApplyIsSentOnce(FaultyServer.Manner manner) throws IOException {
     once(
         manner,
         client ->
@@ -76,7 +77,7 @@ class KubernetesSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void aDeletionIsSentOnce(Doorman.Manner manner) throws IOException {
+  void aDeletionIsSentOnce(FaultyServer.Manner manner) throws IOException {
     once(
         manner,
         client -> client.raw("/api/v1/nodes/n1", "DELETE", new DeleteOptionsBuilder().build()));
@@ -84,7 +85,7 @@ class KubernetesSendsOnceTest {
 
   @ParameterizedTest
   @EnumSource
-  void anEvictionIsSentOnce(Doorman.Manner manner) throws IOException {
+  void anEvictionIsSentOnce(FaultyServer.Manner manner) throws IOException {
     once(manner, client -> client.raw("/api/v1/namespaces/shop/pods/api-1/eviction", "POST", "{}"));
   }
 }

@@ -28,7 +28,7 @@ final class UntouchableTest {
   void whatKeepsAClusterTogetherIsGuarded(
       String apiVersion, String kind, String namespace, Guarded guard) {
     assertThat(
-            Untouchable.guards(
+            ProtectedObjects.guards(
                 new ObjectPlace(apiVersion, kind, namespace, "one"), Optional.empty()))
         .containsExactly(guard);
   }
@@ -36,7 +36,7 @@ final class UntouchableTest {
   @Test
   void aSecretOfTheSystemIsGuardedTwice() {
     assertThat(
-            Untouchable.guards(
+            ProtectedObjects.guards(
                 new ObjectPlace("v1", "Secret", "kube-system", "one"), Optional.empty()))
         .isEqualTo(Set.of(Guarded.SECRETS, Guarded.KUBE_SYSTEM));
   }
@@ -44,7 +44,7 @@ final class UntouchableTest {
   @Test
   void theSystemsNamespaceItselfIsGuardedAsASystemOne() {
     assertThat(
-            Untouchable.guards(
+            ProtectedObjects.guards(
                 new ObjectPlace("v1", "Namespace", "", "kube-system"), Optional.empty()))
         .isEqualTo(Set.of(Guarded.NAMESPACES, Guarded.KUBE_SYSTEM));
   }
@@ -55,11 +55,11 @@ final class UntouchableTest {
     var ours =
         new ConfigMapBuilder()
             .withNewMetadata()
-            .addToLabels(Untouchable.PART_OF, Untouchable.TASUKI)
+            .addToLabels(ProtectedObjects.PART_OF, ProtectedObjects.TASUKI)
             .endMetadata()
             .build();
 
-    assertThat(Untouchable.guards(place, Optional.of(ours))).containsExactly(Guarded.TASUKI);
-    assertThat(Untouchable.guards(place, Optional.empty())).isEmpty();
+    assertThat(ProtectedObjects.guards(place, Optional.of(ours))).containsExactly(Guarded.TASUKI);
+    assertThat(ProtectedObjects.guards(place, Optional.empty())).isEmpty();
   }
 }

@@ -36,9 +36,9 @@ final class HiddenTest {
         "{'metadata': {'annotations': {'kubectl.kubernetes.io/last-applied-configuration': 'VALUE'}}}"
       })
   void whatCouldBeACredentialIsNotShownWhereverItStands(String object) {
-    JsonNode hidden = Hidden.in(read(object));
+    JsonNode hidden = CredentialMasking.in(read(object));
 
-    assertThat(hidden.toString()).contains(Hidden.MARK).doesNotContain(VALUE);
+    assertThat(hidden.toString()).contains(CredentialMasking.MARK).doesNotContain(VALUE);
   }
 
   @ParameterizedTest
@@ -52,13 +52,14 @@ final class HiddenTest {
         "{'spec': {'port': 80, 'none': null, 'list': [1, 'two', {}]}}"
       })
   void everythingElseStaysAsItIs(String object) {
-    assertThat(Hidden.in(read(object))).isEqualTo(read(object));
+    assertThat(CredentialMasking.in(read(object))).isEqualTo(read(object));
   }
 
   @Test
   void theShapeOfWhatIsHiddenStays() {
     assertThat(
-            Hidden.in(read("{'kind': 'Secret', 'type': 'Opaque', 'data': {'a': 'x', 'b': 'y'}}")))
+            CredentialMasking.in(
+                read("{'kind': 'Secret', 'type': 'Opaque', 'data': {'a': 'x', 'b': 'y'}}")))
         .isEqualTo(
             read(
                 "{'kind': 'Secret', 'type': 'Opaque', 'data': {'a': '(hidden)', 'b': '(hidden)'}}"));
@@ -67,7 +68,7 @@ final class HiddenTest {
   @Test
   void aMaskIsToldWhereAValueStandsAndWhatItIs() {
     JsonNode hidden =
-        Hidden.in(
+        CredentialMasking.in(
             read("{'spec': {'env': [{'name': 'A', 'value': 'x'}]}}"),
             (path, value) -> path + "=" + value.asText());
 
@@ -78,7 +79,7 @@ final class HiddenTest {
   void theObjectItselfIsNotChanged() {
     JsonNode object = read("{'kind': 'Secret', 'data': {'a': 'x'}}");
 
-    var _ = Hidden.in(object);
+    var _ = CredentialMasking.in(object);
 
     assertThat(object).isEqualTo(read("{'kind': 'Secret', 'data': {'a': 'x'}}"));
   }

@@ -196,7 +196,7 @@ public final class ApiProxy implements AutoCloseable {
             asked.resource(),
             asked.fullName(),
             uid,
-            asked.verb().equals("patch") ? Leaves.of(sent) : "");
+            asked.verb().equals("patch") ? PatchedFields.of(sent) : "");
     effects.add(
         new ChangingRequest(effect, answer.statusCode(), good && !same && !already, Instant.now()));
   }

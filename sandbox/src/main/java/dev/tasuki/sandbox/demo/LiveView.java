@@ -16,11 +16,11 @@ final class LiveView {
   private final RunText text;
   private final Map<String, String> shownSteps = new TreeMap<>();
   private final Map<String, Integer> shownQuestions = new TreeMap<>();
-  private final Drawing drawing;
+  private final RedrawnText drawing;
 
   LiveView(Screen screen) {
     this.screen = screen;
-    this.drawing = new Drawing(screen.out(), Drawing.Size::ofThisTerminal);
+    this.drawing = new RedrawnText(screen.out(), RedrawnText.Size::ofThisTerminal);
     this.text = screen.runText();
   }
 

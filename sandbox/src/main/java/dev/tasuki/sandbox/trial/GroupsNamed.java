@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.trial;
 
 import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.outline.Asked;
+import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,9 +21,9 @@ final class GroupsNamed {
 
   private static void add(RunbookDefinition definition, SortedSet<String> groups) {
     groups.add(definition.owner());
-    for (Spot spot : Outline.of(definition).spots()) {
-      spot.step().gate().ifPresent(gate -> groups.addAll(gate.approvers()));
-      groups.addAll(Asked.by(spot.step()));
+    for (PlacedStep placed : Outline.of(definition).placedSteps()) {
+      placed.step().gate().ifPresent(gate -> groups.addAll(gate.approvers()));
+      groups.addAll(AskedPeople.by(placed.step()));
     }
   }
 }

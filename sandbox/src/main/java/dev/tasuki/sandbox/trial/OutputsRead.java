@@ -6,7 +6,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.trial.StepPath;
@@ -29,21 +29,21 @@ final class OutputsRead {
 
   private void of(RunbookDefinition definition) {
     List<Expression> more = new ArrayList<>(definition.outputs().values());
-    List<Spot> spots = Outline.of(definition).spots();
-    for (Spot spot : spots) {
-      add(StepReads.of(spot.step()));
-      if (spot.step() instanceof Step.Block block) {
+    List<PlacedStep> placedSteps = Outline.of(definition).placedSteps();
+    for (PlacedStep placed : placedSteps) {
+      add(StepReads.of(placed.step()));
+      if (placed.step() instanceof Step.Block block) {
         more.addAll(block.outputs().values());
       }
     }
     more.forEach(expression -> add(References.of(expression.text())));
     // The list of a loop shows what its steps gave, by names that no reference tells.
-    for (Spot spot : spots) {
+    for (PlacedStep placed : placedSteps) {
       boolean inside =
-          spot.outwards().stream()
+          placed.outwards().stream()
               .anyMatch(at -> at.step() instanceof Step.Loop loop && names.contains(loop.name()));
       if (inside) {
-        shown.add(spot.step().name());
+        shown.add(placed.step().name());
       }
     }
   }

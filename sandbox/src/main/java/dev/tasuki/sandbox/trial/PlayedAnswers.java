@@ -30,7 +30,7 @@ final class PlayedAnswers {
   private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
 
   private final List<String> groups;
-  private final SpokenTo spokenTo;
+  private final RunsOfCase spokenTo;
   private final PlayedHands hands;
   private final CaseLog ledger;
   private final Runnable stop;
@@ -43,7 +43,7 @@ final class PlayedAnswers {
    * @param stop ends the run at once, since the case has failed
    */
   PlayedAnswers(
-      List<String> groups, SpokenTo spokenTo, PlayedHands hands, CaseLog ledger, Runnable stop) {
+      List<String> groups, RunsOfCase spokenTo, PlayedHands hands, CaseLog ledger, Runnable stop) {
     this.groups = groups;
     this.spokenTo = spokenTo;
     this.hands = hands;

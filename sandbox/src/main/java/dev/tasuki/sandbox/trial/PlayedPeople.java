@@ -205,7 +205,7 @@ final class PlayedPeople {
     } catch (WorkflowUpdateException e) {
       ledger.trouble("%s, but %s was refused: %s".formatted(what, act.by(), reason(e)));
       stop.run();
-    } catch (SpokenTo.StandsStill e) {
+    } catch (RunsOfCase.StandsStill e) {
       ledger.standsStill();
       stop.run();
     } catch (RuntimeException e) {

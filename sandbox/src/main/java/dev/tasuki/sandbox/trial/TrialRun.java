@@ -64,13 +64,13 @@ final class TrialRun {
       Optional<RunOutcome> outcome,
       List<WorkflowExecutionHistory> histories) {}
 
-  Left run(Playground playground) {
-    TestWorkflowEnvironment server = playground.server();
+  Left run(TrialServer trialServer) {
+    TestWorkflowEnvironment server = trialServer.server();
     WorkflowClient client = server.getWorkflowClient();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Runnable stop = () -> stop(client.newUntypedWorkflowStub(id));
       PlayedHands hands = new PlayedHands(runbook, trial, runs, ledger, stop);
-      SpokenTo spokenTo = new SpokenTo(client, Playground.KEYS.signer(), threads);
+      RunsOfCase spokenTo = new RunsOfCase(client, TrialServer.KEYS.signer(), threads);
       PlayedPeople played =
           new PlayedPeople(
               trial.people().stream().map(this::afterPremise).toList(),
@@ -81,8 +81,8 @@ final class TrialRun {
               stop,
               id);
       people = played;
-      playground.enter(
-          new Playground.Player(
+      trialServer.enter(
+          new TrialServer.Player(
               id,
               hands,
               this::seen,
@@ -134,7 +134,7 @@ final class TrialRun {
     RunTags tags = RunTags.of(true, false, runbook.definition(), start, "");
     var _ =
         run.start(
-            new RunInput(Playground.KEYS.signer().sign(start), runbook, false, Optional.of(tags)));
+            new RunInput(TrialServer.KEYS.signer().sign(start), runbook, false, Optional.of(tags)));
     try {
       return Optional.of(
           run.getResult(PATIENCE.toMillis(), TimeUnit.MILLISECONDS, RunOutcome.class));

@@ -17,7 +17,7 @@ final class TrialRunner implements AutoCloseable {
   private @Nullable Replays replays;
   private int replayed;
   private final int casesOnOneServer;
-  private @Nullable Playground playground;
+  private @Nullable TrialServer trialServer;
   private int casesOnThisServer;
 
   /** Each case has its own server, so that no lock and no time of one case reaches another. */
@@ -74,12 +74,12 @@ final class TrialRunner implements AutoCloseable {
   }
 
   private TrialRun.Left runOnce(PinnedRunbook runbook, TrialCase trial) {
-    if (playground == null) {
-      playground = new Playground(trial.begins());
+    if (trialServer == null) {
+      trialServer = new TrialServer(trial.begins());
     }
     boolean clean = false;
     try {
-      TrialRun.Left left = new TrialRun(runbook, trial).run(playground);
+      TrialRun.Left left = new TrialRun(runbook, trial).run(trialServer);
       // What went wrong may have left its locks and its clock behind.
       clean = !left.ledger().stoodStill() && left.ledger().troubles().isEmpty();
       return left;
@@ -92,9 +92,9 @@ final class TrialRunner implements AutoCloseable {
   }
 
   private void stopServer() {
-    if (playground != null) {
-      playground.close();
-      playground = null;
+    if (trialServer != null) {
+      trialServer.close();
+      trialServer = null;
       casesOnThisServer = 0;
     }
   }
@@ -106,7 +106,7 @@ final class TrialRunner implements AutoCloseable {
 
   private Replays replays(TrialCase trial) {
     if (replays == null) {
-      replays = new Replays(Playground.server(trial.begins(), List.of()));
+      replays = new Replays(TrialServer.server(trial.begins(), List.of()));
     }
     return replays;
   }

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.demo.Drawing.Size;
+import dev.tasuki.sandbox.demo.RedrawnText.Size;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class DrawingTest {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final Drawing drawing =
-      new Drawing(new PrintStream(bytes, true, StandardCharsets.UTF_8), () -> new Size(5, 10));
+  private final RedrawnText drawing =
+      new RedrawnText(new PrintStream(bytes, true, StandardCharsets.UTF_8), () -> new Size(5, 10));
 
   @Test
   void aTextIsDrawnOverItsFormerSelf() {

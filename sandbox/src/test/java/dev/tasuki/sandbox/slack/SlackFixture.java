@@ -19,12 +19,12 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.Mentions;
-import dev.tasuki.runmessage.Surroundings;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.sandbox.standin.Content;
 import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.slack.Announcer;
 import dev.tasuki.slack.SlackApi;
-import dev.tasuki.starter.slack.SlackDoor;
+import dev.tasuki.starter.slack.SlackEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class SlackFixture implements AutoCloseable {
   final List<String> audited = new CopyOnWriteArrayList<>();
   final SlackApi api;
   final Announcer announcer;
-  private final SlackDoor door;
+  private final SlackEndpoint endpoint;
   private final LoopbackHttp starter;
 
   SlackFixture() throws IOException {
@@ -91,9 +91,9 @@ final class SlackFixture implements AutoCloseable {
     api = new SlackApi(slack.api(), () -> TOKEN, timeout);
     configuration = configuration(keys);
     announcer = announcer(Locale.ENGLISH);
-    door =
-        new SlackDoor(
-            new SlackDoor.Settings(
+    endpoint =
+        new SlackEndpoint(
+            new SlackEndpoint.Settings(
                 configuration,
                 Secrets.of(Map.of("BOT", TOKEN, "SIGNING", SECRET, "APP", slack.appToken())),
                 user -> Optional.ofNullable(PEOPLE.get(user)),
@@ -136,7 +136,7 @@ final class SlackFixture implements AutoCloseable {
   }
 
   /** Alice is on call, bob stands behind; a pager that notes whom it woke. */
-  Surroundings around() {
+  MessageContext around() {
     People people =
         new People(
             configuration.people().members(),
@@ -154,7 +154,7 @@ final class SlackFixture implements AutoCloseable {
                         "@sre", List.of("alice"), "@leads", Optional.empty(), Optional.empty()),
                     "@leads",
                     new Group("@leads", List.of("bob")))));
-    return new Surroundings(
+    return new MessageContext(
         new Mentions(
             people, new Policy(List.of(), List.of(), Optional.empty()), InstantSource.system()),
         run -> "https://temporal.example.com/runs/" + run.replace(":", "%3A"),
@@ -175,8 +175,8 @@ final class SlackFixture implements AutoCloseable {
 
   private LoopbackHttp.Response enter(LoopbackHttp.Request request) {
     try {
-      SlackDoor.Answer answer =
-          door.enter(
+      SlackEndpoint.Answer answer =
+          endpoint.enter(
               request.body().bytes(),
               Maps.transformValues(request.headers(), value -> List.of(value)));
       return new LoopbackHttp.Response(
@@ -209,7 +209,7 @@ final class SlackFixture implements AutoCloseable {
   @Override
   public void close() {
     starter.close();
-    door.close();
+    endpoint.close();
     slack.close();
     api.close();
   }

@@ -48,7 +48,7 @@ final class AlertBeans {
 
   /** From the beginning: the first alert has to be an increase of its count. */
   @Context
-  AlertDoor door(
+  AlertEndpoint door(
       TasukiConfiguration configuration,
       Secrets secrets,
       Alerts alerts,
@@ -57,7 +57,7 @@ final class AlertBeans {
       Audit audit,
       MeterRegistry meters) {
     AlertCounts counts = new AlertCounts(configuration.alerts().keySet(), meters);
-    return new AlertDoor(
+    return new AlertEndpoint(
         new Integrations(configuration.alerts(), secrets),
         alerts,
         name -> new AlertOutcomes(counts.known(name), counts, recent, audit, memories),

@@ -83,7 +83,7 @@ final class AlertOutcomes {
             wanted.command()));
   }
 
-  void unstarted(Unstarted one) {
+  void unstarted(UnstartedAlert one) {
     refused(one.runbook(), one.why());
     note(one.alert(), one.outcome(), one.runbook(), one.target(), "", one.answer().message());
     notStarted.add(one.answer());

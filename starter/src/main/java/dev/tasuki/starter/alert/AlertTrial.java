@@ -102,7 +102,7 @@ record AlertTrial(
       }
       WantedRuns.Found found = wantedRuns.of(integration, alert, runbook, match);
       if (found.wanted().isEmpty()) {
-        Unstarted why = found.unstarted().getFirst();
+        UnstartedAlert why = found.unstarted().getFirst();
         return nothing(runbook, number, why.outcome(), why.answer().message());
       }
       WantedRun run = found.wanted().getFirst();

@@ -159,7 +159,7 @@ final class Alerts {
         throw e;
       }
       outcomes.unstarted(
-          new Unstarted(
+          new UnstartedAlert(
               wanted.alert(), wanted.runbook(), "refused", wanted.start().target().name(), e));
     }
   }

@@ -70,7 +70,7 @@ final class WantedRuns {
   }
 
   /** What the runbooks make of one alert; both are empty where none answers it. */
-  record Found(List<WantedRun> wanted, List<Unstarted> unstarted) {
+  record Found(List<WantedRun> wanted, List<UnstartedAlert> unstarted) {
     Found {
       wanted = List.copyOf(wanted);
       unstarted = List.copyOf(unstarted);
@@ -83,7 +83,7 @@ final class WantedRuns {
       return first;
     }
     Found otherwise = of(integration, alert, true);
-    List<Unstarted> unstarted = new ArrayList<>(first.unstarted());
+    List<UnstartedAlert> unstarted = new ArrayList<>(first.unstarted());
     unstarted.addAll(otherwise.unstarted());
     return new Found(otherwise.wanted(), unstarted);
   }
@@ -91,13 +91,13 @@ final class WantedRuns {
   Found of(Integration integration, Alert alert, boolean otherwise) {
     SortedMap<String, Object> seen = alert.asSeenByTriggers();
     List<WantedRun> wanted = new ArrayList<>();
-    List<Unstarted> unstarted = new ArrayList<>();
+    List<UnstartedAlert> unstarted = new ArrayList<>();
     for (StartableRunbook runbook : runbooks.all()) {
       String id = runbook.definition().id();
       Triggered triggered = runbook.match(alert.source(), seen, otherwise);
       for (String failure : triggered.failures()) {
         unstarted.add(
-            new Unstarted(
+            new UnstartedAlert(
                 alert,
                 id,
                 "trigger-failed",
@@ -137,7 +137,7 @@ final class WantedRuns {
       return new Found(
           List.of(),
           List.of(
-              new Unstarted(
+              new UnstartedAlert(
                   alert,
                   runbook.definition().id(),
                   outcome,

@@ -1,6 +1,6 @@
 /**
  * Turns alerts into runs, and keeps what became of them. Enter by {@link
- * dev.tasuki.starter.alert.AlertDoor}. What a source sends is not known here.
+ * dev.tasuki.starter.alert.AlertEndpoint}. What a source sends is not known here.
  */
 @NullMarked
 package dev.tasuki.starter.alert;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
-import dev.tasuki.starter.alert.AlertDoor;
+import dev.tasuki.starter.alert.AlertEndpoint;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.annotation.RequestFilter;
@@ -16,17 +16,18 @@ final class AlertAuthentication {
   private static final String PATH = "/alerts/";
   private static final String INTEGRATION = "tasuki.integration";
 
-  private final AlertDoor door;
+  private final AlertEndpoint endpoint;
 
-  AlertAuthentication(AlertDoor door) {
-    this.door = door;
+  AlertAuthentication(AlertEndpoint endpoint) {
+    this.endpoint = endpoint;
   }
 
   @RequestFilter
   void authenticate(MutableHttpRequest<?> request) {
     request.setAttribute(
         INTEGRATION,
-        door.admit(request.getPath().substring(PATH.length()), headers(request), peer(request)));
+        endpoint.admit(
+            request.getPath().substring(PATH.length()), headers(request), peer(request)));
   }
 
   /** The first value of each, by names in lower case. */

@@ -4,7 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.tasuki.api.AlertEntry;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.alert.AlertAnswer;
-import dev.tasuki.starter.alert.AlertDoor;
+import dev.tasuki.starter.alert.AlertEndpoint;
 import dev.tasuki.starter.alert.RecentAlerts;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.sender.AlertDelivery;
@@ -27,13 +27,13 @@ import java.util.Optional;
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class AlertRoutes {
-  private final AlertDoor door;
+  private final AlertEndpoint endpoint;
   private final RecentAlerts recent;
   private final RunViewers viewers;
   private final Clock clock;
 
-  AlertRoutes(AlertDoor door, RecentAlerts recent, RunViewers viewers, Clock clock) {
-    this.door = door;
+  AlertRoutes(AlertEndpoint endpoint, RecentAlerts recent, RunViewers viewers, Clock clock) {
+    this.endpoint = endpoint;
     this.recent = recent;
     this.viewers = viewers;
     this.clock = clock;
@@ -50,7 +50,7 @@ final class AlertRoutes {
             UnsafeByteOperations.unsafeWrap(body),
             clock.instant());
     return HttpResponse.<AlertAnswer>accepted()
-        .body(door.take(post, AlertAuthentication.peer(request)));
+        .body(endpoint.take(post, AlertAuthentication.peer(request)));
   }
 
   /** An entry without a runbook is for those who may view every runbook in production. */

@@ -10,7 +10,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.outline.AnswerUse;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.plan.PlannedSteps;
 import dev.tasuki.policy.GatePolicies;
@@ -44,9 +44,10 @@ public final class PlannedGates {
   public List<Question> of(
       PinnedRunbook runbook, Target place, String requester, Function<Template, String> shown) {
     List<Question> questions = new ArrayList<>();
-    List<Spot> spots = Outline.of(runbook.definition()).spots();
-    for (Spot spot : spots) {
-      spot.step()
+    List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
+    for (PlacedStep placed : placedSteps) {
+      placed
+          .step()
           .gate()
           .ifPresent(
               gate ->
@@ -56,20 +57,20 @@ public final class PlannedGates {
                           place,
                           requester,
                           shown,
-                          spot,
+                          placed,
                           gate,
-                          risk(runbook, spots, spot))));
+                          risk(runbook, placedSteps, placed))));
     }
     return questions;
   }
 
   /** As a run weighs it: the highest of the changes that this gate and no nearer one covers. */
-  private static Risk risk(PinnedRunbook runbook, List<Spot> spots, Spot gate) {
+  private static Risk risk(PinnedRunbook runbook, List<PlacedStep> placedSteps, PlacedStep gate) {
     return Stream.concat(
             Stream.of(Risk.REVERSIBLE),
-            spots.stream()
-                .filter(spot -> !spot.unwinding() && spot.gated().equals(Optional.of(gate)))
-                .flatMap(spot -> action(spot).stream())
+            placedSteps.stream()
+                .filter(placed -> !placed.unwinding() && placed.gated().equals(Optional.of(gate)))
+                .flatMap(placed -> action(placed).stream())
                 .map(
                     action ->
                         PlannedSteps.risk(action, runbook.facts(action.action(), action.with()))))
@@ -77,8 +78,8 @@ public final class PlannedGates {
         .orElseThrow();
   }
 
-  private static Optional<Step.Action> action(Spot spot) {
-    return spot.step() instanceof Step.Action action ? Optional.of(action) : Optional.empty();
+  private static Optional<Step.Action> action(PlacedStep placed) {
+    return placed.step() instanceof Step.Action action ? Optional.of(action) : Optional.empty();
   }
 
   private Question question(
@@ -86,11 +87,11 @@ public final class PlannedGates {
       Target place,
       String requester,
       Function<Template, String> shown,
-      Spot spot,
+      PlacedStep placed,
       Gate gate,
       Risk risk) {
     Optional<String> written =
-        spot.outwards().stream()
+        placed.outwards().stream()
             .flatMap(around -> around.step().cover().target().stream())
             .findFirst()
             .map(shown);
@@ -98,19 +99,19 @@ public final class PlannedGates {
     String where = written.orElse(place.name());
     if (target.isEmpty()) {
       return nobody(
-          spot, shown.apply(gate.ask()), risk, where, "its target is known only when it runs");
+          placed, shown.apply(gate.ask()), risk, where, "its target is known only when it runs");
     }
     try {
       GatePolicy policy =
           policies.of(
               new GateRequest(
                   runbook.definition().id(),
-                  spot.step().name(),
+                  placed.step().name(),
                   risk,
                   target.get(),
                   gate.approvers()));
       return new Question(
-          spot.step().name(),
+          placed.step().name(),
           shown.apply(gate.ask()),
           risk.word(),
           where,
@@ -124,7 +125,7 @@ public final class PlannedGates {
           Optional.empty());
     } catch (RunbookException e) {
       return nobody(
-          spot,
+          placed,
           shown.apply(gate.ask()),
           risk,
           where,
@@ -132,9 +133,10 @@ public final class PlannedGates {
     }
   }
 
-  private static Question nobody(Spot spot, String ask, Risk risk, String where, String why) {
+  private static Question nobody(
+      PlacedStep placed, String ask, Risk risk, String where, String why) {
     return new Question(
-        spot.step().name(),
+        placed.step().name(),
         ask,
         risk.word(),
         where,

@@ -10,7 +10,7 @@ import dev.tasuki.definition.Undo;
 import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -85,24 +85,24 @@ final class Plans {
 
   private List<Change> changes() {
     List<Change> changes = new ArrayList<>();
-    for (Spot spot : Outline.of(runbook.definition()).spots()) {
-      if (spot.step() instanceof Step.Action action && !spot.unwinding()) {
+    for (PlacedStep placed : Outline.of(runbook.definition()).placedSteps()) {
+      if (placed.step() instanceof Step.Action action && !placed.unwinding()) {
         ActionFacts facts = runbook.facts(action.action(), action.with());
         if (facts.risk().changes()) {
-          changes.add(change(spot, action, facts));
+          changes.add(change(placed, action, facts));
         }
       }
     }
     return changes;
   }
 
-  private Change change(Spot spot, Step.Action action, ActionFacts facts) {
+  private Change change(PlacedStep placed, Step.Action action, ActionFacts facts) {
     return new Change(
         action.name(),
         action.head().title().map(this::shown).or(action::awsOperation).orElse(""),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
-        spot.gated().flatMap(gated -> gated.step().gate()).map(Gate::ask).map(this::shown),
+        placed.gated().flatMap(gated -> gated.step().gate()).map(Gate::ask).map(this::shown),
         undo(action, facts));
   }
 

@@ -35,14 +35,14 @@ final class SlackBeans {
       RunService service,
       Audit audit,
       Clock clock) {
-    SlackDoor.Settings settings =
-        new SlackDoor.Settings(
+    SlackEndpoint.Settings settings =
+        new SlackEndpoint.Settings(
             configuration,
             secrets,
             identities::bySlackUser,
             (user, why) -> audit.refused("access", "slack:" + user, SlackApp.COMMAND, why),
             clock);
-    return new SlackEntrance(configuration.slack().map(_ -> new SlackDoor(settings, service)));
+    return new SlackEntrance(configuration.slack().map(_ -> new SlackEndpoint(settings, service)));
   }
 
   @Singleton
@@ -63,10 +63,10 @@ final class SlackBeans {
   }
 
   /** Empty where no Slack is configured. */
-  record SlackEntrance(Optional<SlackDoor> door) implements AutoCloseable {
+  record SlackEntrance(Optional<SlackEndpoint> endpoint) implements AutoCloseable {
     @Override
     public void close() {
-      door.ifPresent(SlackDoor::close);
+      endpoint.ifPresent(SlackEndpoint::close);
     }
   }
 }

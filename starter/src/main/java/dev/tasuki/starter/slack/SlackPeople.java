@@ -12,8 +12,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.slack.dialog.Declined;
 import dev.tasuki.starter.slack.dialog.Dialogs;
+import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
-import dev.tasuki.starter.slack.dialog.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,13 @@ final class SlackPeople {
   /** Keeps the list of user groups within its 20 calls a minute. */
   private static final Duration FRESH = Duration.ofSeconds(5);
 
-  private final SlackDoor.Settings settings;
+  private final SlackEndpoint.Settings settings;
   private final SlackCalls calls;
   private final Supplier<Optional<String>> app;
   private final Cache<String, Optional<User>> users;
   private final Cache<String, List<Usergroup>> groups;
 
-  SlackPeople(SlackDoor.Settings settings, SlackCalls calls) {
+  SlackPeople(SlackEndpoint.Settings settings, SlackCalls calls) {
     this.settings = settings;
     this.calls = calls;
     CacheBuilder<Object, Object> fresh =
@@ -60,18 +60,18 @@ final class SlackPeople {
   }
 
   /** The person by {@code tasuki.yml} alone; Slack is not asked. */
-  Visit configured(SlackRequest request) {
+  PersonRequest configured(SlackRequest request) {
     request.teams().forEach(this::checkTeam);
     Person person =
         settings
             .people()
             .apply(request.user())
             .orElseThrow(() -> refused("who.unknown", request.user()));
-    return new Visit(request, person, person, texts(person, Optional.empty()));
+    return new PersonRequest(request, person, person, texts(person, Optional.empty()));
   }
 
   /** The same once Slack has said that it is a full member, and in which language. */
-  Visit confirmed(Visit visit) {
+  PersonRequest confirmed(PersonRequest visit) {
     SlackRequest request = visit.request();
     try {
       // Shortcuts on messages come without the id of the app.
@@ -91,7 +91,7 @@ final class SlackPeople {
                                   .call(m -> m.usersInfo(r -> r.user(id).includeLocale(true)))
                                   .getUser()));
       user.ifPresent(this::checkMember);
-      return new Visit(
+      return new PersonRequest(
           request,
           visit.person(),
           visit.listed(),
@@ -102,7 +102,7 @@ final class SlackPeople {
   }
 
   /** The same with the groups whose user group has the person now; throws if Slack does not say. */
-  Visit withUserGroups(Visit visit) {
+  PersonRequest withUserGroups(PersonRequest visit) {
     List<String> all = new ArrayList<>(visit.listed().groups());
     for (TasukiConfiguration.Group group : settings.configuration().people().groups().values()) {
       if (!all.contains(group.name())
@@ -110,7 +110,7 @@ final class SlackPeople {
         all.add(group.name());
       }
     }
-    return new Visit(
+    return new PersonRequest(
         visit.request(), new Person(visit.listed().name(), all), visit.listed(), visit.texts());
   }
 

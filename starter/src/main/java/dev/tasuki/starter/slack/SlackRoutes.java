@@ -46,9 +46,9 @@ final class SlackRoutes {
   }
 
   private HttpResponse<byte[]> enter(HttpRequest<?> request, byte[] body) {
-    SlackDoor door =
+    SlackEndpoint endpoint =
         entrance
-            .door()
+            .endpoint()
             .orElseThrow(
                 () ->
                     new RunbookException(
@@ -57,7 +57,7 @@ final class SlackRoutes {
     Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     request.getHeaders().forEach(headers::put);
     try {
-      return response(door.enter(BodyLimit.check(body), headers));
+      return response(endpoint.enter(BodyLimit.check(body), headers));
     } catch (RunbookException e) {
       String peer = request.getRemoteAddress().getAddress().getHostAddress();
       audit.refused("access", "peer:" + peer, request.getPath(), e);
@@ -65,7 +65,7 @@ final class SlackRoutes {
     }
   }
 
-  private static HttpResponse<byte[]> response(SlackDoor.Answer answer) {
+  private static HttpResponse<byte[]> response(SlackEndpoint.Answer answer) {
     MutableHttpResponse<byte[]> response =
         HttpResponse.<byte[]>status(HttpStatus.valueOf(answer.status()))
             .body(answer.body().getBytes(StandardCharsets.UTF_8));

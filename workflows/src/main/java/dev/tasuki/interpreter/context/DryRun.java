@@ -7,8 +7,8 @@ import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.json.Json;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Sight;
 import dev.tasuki.outline.StepReads;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.StepState;
 import java.util.Arrays;
@@ -53,7 +53,7 @@ public final class DryRun {
     return StepReads.of(reader.step).stream()
         .filter(reference -> !reference.root().equals("state"))
         .flatMap(reference -> run.scope.meant(reader, reference).stream())
-        .filter(node -> Outline.sight(node.spot, reader.spot) == Sight.SURE)
+        .filter(node -> Outline.visibility(node.placed, reader.placed) == StepVisibility.SURE)
         .filter(this::lacks)
         .map(node -> node.path)
         .findFirst();

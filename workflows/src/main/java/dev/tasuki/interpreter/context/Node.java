@@ -2,8 +2,8 @@ package dev.tasuki.interpreter.context;
 
 import dev.tasuki.definition.Gate;
 import dev.tasuki.definition.Step;
-import dev.tasuki.outline.Asked;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.AskedPeople;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.pinned.ActionFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class Node {
   public final String path;
 
   /** Of an inverse from the catalogue and of an item: that of the step that it belongs to. */
-  public final Spot spot;
+  public final PlacedStep placed;
 
   public final Step step;
   public final Role role;
@@ -54,7 +54,7 @@ public final class Node {
 
   Node(
       String path,
-      Spot spot,
+      PlacedStep placed,
       Step step,
       Role role,
       Frame frame,
@@ -63,7 +63,7 @@ public final class Node {
       Optional<Node> origin,
       int part) {
     this.path = path;
-    this.spot = spot;
+    this.placed = placed;
     this.step = step;
     this.role = role;
     this.frame = frame;
@@ -74,9 +74,9 @@ public final class Node {
   }
 
   /** A step that undoes or guards this one. */
-  Node beside(String path, Spot spot, Step step, Role role) {
+  Node beside(String path, PlacedStep placed, Step step, Role role) {
     return new Node(
-        path, spot, step, role, frame, depth + 1, Optional.empty(), Optional.of(this), 0);
+        path, placed, step, role, frame, depth + 1, Optional.empty(), Optional.of(this), 0);
   }
 
   /** Whether it runs outside of the body's order: as undo, finally or guard. */
@@ -101,11 +101,11 @@ public final class Node {
 
   /** Whether it is an action that people carry out. */
   public boolean task() {
-    return Asked.isTask(step);
+    return AskedPeople.isTask(step);
   }
 
   public int order() {
-    return spot.order();
+    return placed.order();
   }
 
   /** Its own gate; what stands aside is covered by the gate of its step. */

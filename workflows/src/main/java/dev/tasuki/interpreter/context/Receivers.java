@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Says who goes on when a call, a timer or a child comes back. Each {@link Purpose} has one
- * receiver, which the door of its package names in its constructor.
+ * receiver, which the entry class of its package names in its constructor.
  */
 public final class Receivers {
   private final Run run;

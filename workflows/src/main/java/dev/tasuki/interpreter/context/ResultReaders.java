@@ -6,9 +6,9 @@ import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.json.Json;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Sight;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.StepReads;
+import dev.tasuki.outline.StepVisibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -66,14 +66,14 @@ public final class ResultReaders {
       set.values().keySet().forEach(name -> names.add(new Reference("vars", name)));
     }
     List<String> texts = new ArrayList<>();
-    for (Spot reader : run.tree.outline().spots()) {
-      if (Outline.sight(node.spot, reader) == Sight.SURE
+    for (PlacedStep reader : run.tree.outline().placedSteps()) {
+      if (Outline.visibility(node.placed, reader) == StepVisibility.SURE
           && names.stream().anyMatch(name -> StepReads.of(reader.step()).contains(name))) {
         texts.add(Json.write(reader.step()));
       }
     }
     Node around = node.frame.owner.orElse(run.tree.root());
-    if (Outline.sightAtEnd(node.spot, around.spot) == Sight.SURE) {
+    if (Outline.visibilityAtEnd(node.placed, around.placed) == StepVisibility.SURE) {
       for (Expression output : outputs(around).values()) {
         if (names.stream().anyMatch(name -> References.of(output.text()).contains(name))) {
           texts.add(output.text());

@@ -10,8 +10,8 @@ import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.outline.Outline;
-import dev.tasuki.outline.Sight;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -50,7 +50,8 @@ public final class StepBindings {
 
   /** Everything but {@code result} for the own keys of a step. */
   public Bindings of(Node reader) {
-    return bind(reader, reader.frame, spot -> Outline.sight(spot, reader.spot), _ -> true);
+    return bind(
+        reader, reader.frame, placed -> Outline.visibility(placed, reader.placed), _ -> true);
   }
 
   /** The same for these templates alone: parameters that they do not name are not worked out. */
@@ -63,24 +64,28 @@ public final class StepBindings {
     return bind(
         reader,
         reader.frame,
-        spot -> Outline.sight(spot, reader.spot),
+        placed -> Outline.visibility(placed, reader.placed),
         name -> names.contains(name) || names.contains(""));
   }
 
   /** For what is evaluated when the body of a block, an item or the whole run is at its end. */
   public Bindings atEnd(Node around, Frame inside) {
-    return bind(around, inside, spot -> Outline.sightAtEnd(spot, around.spot), _ -> true);
+    return bind(
+        around, inside, placed -> Outline.visibilityAtEnd(placed, around.placed), _ -> true);
   }
 
   private Bindings bind(
-      Node reader, Frame frame, Function<Spot, Sight> sight, Predicate<String> wanted) {
+      Node reader,
+      Frame frame,
+      Function<PlacedStep, StepVisibility> visibility,
+      Predicate<String> wanted) {
     SortedMap<String, Object> variables = new TreeMap<>();
     List<Frame> frames = new ArrayList<>();
     for (Optional<Frame> at = Optional.of(frame); at.isPresent(); at = at.get().outer) {
       frames.add(at.get());
       item(at.get()).ifPresent(i -> variables.putIfAbsent(i.name(), i.value()));
     }
-    VisibleSteps seen = new VisibleSteps(run, results, frames, sight);
+    VisibleSteps seen = new VisibleSteps(run, results, frames, visibility);
     variables.put("params", parameters(frame, wanted));
     variables.put("steps", seen.steps());
     variables.put("state", seen.states());
@@ -233,7 +238,7 @@ public final class StepBindings {
       Frame here = at.get();
       List<Node> named = variable ? here.setting(reference.name()) : here.named(reference.name());
       for (Node node : named) {
-        if (Outline.sight(node.spot, reader.spot).visible()) {
+        if (Outline.visibility(node.placed, reader.placed).visible()) {
           return Optional.of(node);
         }
       }

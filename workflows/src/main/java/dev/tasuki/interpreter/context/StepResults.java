@@ -58,7 +58,7 @@ public final class StepResults {
       for (Node node : inFrame(item)) {
         if (node.step.head().named()
             && has(node.step)
-            && Outline.sightAtEnd(node.spot, loop.spot).visible()) {
+            && Outline.visibilityAtEnd(node.placed, loop.placed).visible()) {
           steps.put(node.step.name(), of(node));
         }
       }

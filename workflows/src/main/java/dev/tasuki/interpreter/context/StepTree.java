@@ -13,8 +13,8 @@ import dev.tasuki.definition.Undo;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.outline.Outline;
+import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
-import dev.tasuki.outline.Spot;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class StepTree {
     this.runbook = runbook;
     this.memory = memory;
     this.outline = Outline.of(runbook.definition());
-    Spot whole = outline.whole();
+    PlacedStep whole = outline.whole();
     this.root =
         new Node(
             ROOT,
@@ -78,7 +78,7 @@ public final class StepTree {
     Node node =
         new Node(
             PREMISE,
-            root.spot,
+            root.placed,
             all,
             Node.Role.GUARD,
             root.frame,
@@ -214,18 +214,22 @@ public final class StepTree {
   // Growing.
 
   private Node grow(
-      Spot spot, Optional<Node> parent, Optional<Node> origin, Node.Role role, Place place) {
+      PlacedStep placed,
+      Optional<Node> parent,
+      Optional<Node> origin,
+      Node.Role role,
+      Place place) {
     Node node =
         new Node(
-            place.prefix() + spot.step().name(),
-            spot,
-            spot.step(),
+            place.prefix() + placed.step().name(),
+            placed,
+            placed.step(),
             role,
             place.frame(),
             place.depth(),
             parent,
             origin,
-            spot.slot().part());
+            placed.slot().part());
     byPath.put(node.path, node);
     place.frame().add(node);
     growInside(node, place.prefix(), place.frame());
@@ -250,9 +254,9 @@ public final class StepTree {
   }
 
   private void children(Node node, Place place) {
-    for (Spot spot : node.spot.inside(Slot.Kind.BODY)) {
+    for (PlacedStep placed : node.placed.inside(Slot.Kind.BODY)) {
       Node.Role role = node.role == Node.Role.ITEM ? Node.Role.BODY : node.role;
-      node.children.add(grow(spot, Optional.of(node), node.origin, role, place));
+      node.children.add(grow(placed, Optional.of(node), node.origin, role, place));
     }
   }
 
@@ -282,7 +286,7 @@ public final class StepTree {
     Node item =
         new Node(
             path,
-            loop.spot,
+            loop.placed,
             all,
             loop.aside() ? loop.role : Node.Role.ITEM,
             loop.frame,
@@ -298,15 +302,15 @@ public final class StepTree {
 
   private void growUndo(Node origin, Step.Action action) {
     Place place = new Place(origin.path + "/undo/", origin.frame, origin.depth + 1);
-    for (Spot spot : origin.spot.inside(Slot.Kind.UNDO)) {
-      origin.undo.add(grow(spot, Optional.empty(), Optional.of(origin), Node.Role.UNDO, place));
+    for (PlacedStep placed : origin.placed.inside(Slot.Kind.UNDO)) {
+      origin.undo.add(grow(placed, Optional.empty(), Optional.of(origin), Node.Role.UNDO, place));
     }
     if (action.undo().isEmpty() && facts(origin).inverse() instanceof Inverse.ByAction inverse) {
       Step.Action step =
           new ActionBuilder(head("undo"), inverse.action())
               .with(new TreeMap<>(inverse.with()))
               .build();
-      Node node = origin.beside(origin.path + "/undo", origin.spot, step, Node.Role.INVERSE);
+      Node node = origin.beside(origin.path + "/undo", origin.placed, step, Node.Role.INVERSE);
       byPath.put(node.path, node);
       origin.undo.add(node);
     }
@@ -317,8 +321,8 @@ public final class StepTree {
       return;
     }
     Place place = new Place(prefix, node.frame, node.depth + 1);
-    for (Spot spot : node.spot.inside(Slot.Kind.FINALLY)) {
-      node.lastly.add(grow(spot, Optional.empty(), Optional.of(node), Node.Role.FINALLY, place));
+    for (PlacedStep placed : node.placed.inside(Slot.Kind.FINALLY)) {
+      node.lastly.add(grow(placed, Optional.empty(), Optional.of(node), Node.Role.FINALLY, place));
     }
   }
 
@@ -350,7 +354,7 @@ public final class StepTree {
   }
 
   private Node guard(Node guarded, String path, GuardUse use) {
-    Spot whole = Outline.of(definition(use.guard())).whole();
+    PlacedStep whole = Outline.of(definition(use.guard())).whole();
     Node guard = guarded.beside(path, whole, whole.step(), Node.Role.GUARD);
     byPath.put(path, guard);
     children(guard, new Place(path + "/", Frame.guard(guard), guard.depth + 1));

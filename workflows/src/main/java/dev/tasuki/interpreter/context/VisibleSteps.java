@@ -1,8 +1,8 @@
 package dev.tasuki.interpreter.context;
 
 import dev.tasuki.interpreter.state.StepMemory;
-import dev.tasuki.outline.Sight;
-import dev.tasuki.outline.Spot;
+import dev.tasuki.outline.PlacedStep;
+import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.run.StepState;
 import java.util.AbstractMap;
 import java.util.List;
@@ -25,18 +25,22 @@ final class VisibleSteps {
   private final Run run;
   private final StepResults results;
   private final List<Frame> frames;
-  private final Function<Spot, Sight> sight;
+  private final Function<PlacedStep, StepVisibility> visibility;
 
   /**
    * What one reader sees.
    *
    * @param frames innermost first; an outer one's value of a name stands
    */
-  VisibleSteps(Run run, StepResults results, List<Frame> frames, Function<Spot, Sight> sight) {
+  VisibleSteps(
+      Run run,
+      StepResults results,
+      List<Frame> frames,
+      Function<PlacedStep, StepVisibility> visibility) {
     this.run = run;
     this.results = results;
     this.frames = List.copyOf(frames);
-    this.sight = sight;
+    this.visibility = visibility;
   }
 
   Map<String, Object> steps() {
@@ -85,7 +89,10 @@ final class VisibleSteps {
   private Optional<StepMemory> step(String id) {
     return last(
         frame -> frame.named(id),
-        node -> sight.apply(node.spot).visible() ? Optional.of(run.step(node)) : Optional.empty());
+        node ->
+            visibility.apply(node.placed).visible()
+                ? Optional.of(run.step(node))
+                : Optional.empty());
   }
 
   private Optional<Object> result(String id) {
@@ -110,12 +117,12 @@ final class VisibleSteps {
 
   /** A value that may not be there is an optional of CEL; one that surely is stands as it is. */
   private Optional<Object> seen(Node node, Function<Node, Optional<Object>> value) {
-    Sight seen = sight.apply(node.spot);
+    StepVisibility seen = visibility.apply(node.placed);
     if (!seen.visible()) {
       return Optional.empty();
     }
     Optional<Object> there = value.apply(node);
-    return seen == Sight.SURE ? there : Optional.of(there);
+    return seen == StepVisibility.SURE ? there : Optional.of(there);
   }
 
   /** A map whose values are found by name. */

@@ -13,7 +13,7 @@ import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
-import dev.tasuki.outline.Asked;
+import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -76,7 +76,7 @@ final class AskSteps {
   /** Who may answer; {@code @owner} is the group that owns the place. */
   static List<String> who(Run run, Node node) {
     List<String> named = run.form(node).who;
-    return (named.isEmpty() ? Asked.by(node.step) : named)
+    return (named.isEmpty() ? AskedPeople.by(node.step) : named)
         .stream().map(group -> group.equals("@owner") ? run.target(node).owner() : group).toList();
   }
 

@@ -25,12 +25,12 @@ import java.util.TreeMap;
 final class Approvals {
   private final Run run;
   private final StepsAhead ahead;
-  private final Asides asides;
+  private final CoveredCleanup asides;
 
   Approvals(Run run) {
     this.run = run;
     this.ahead = new StepsAhead(run);
-    this.asides = new Asides(run, ahead);
+    this.asides = new CoveredCleanup(run, ahead);
   }
 
   /** The changes that a gate covers and that are still to come, in order. */

@@ -167,7 +167,7 @@ public final class Gatekeeper {
               gate.reminders,
               gate.escalated,
               GateDecisions.toType(run, node, gate),
-              gate.asides.stream().map(Asides::shown).toList(),
+              gate.asides.stream().map(CoveredCleanup::shown).toList(),
               excluded));
     }
     return shown;

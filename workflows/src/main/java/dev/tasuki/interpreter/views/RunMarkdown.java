@@ -46,7 +46,7 @@ public final class RunMarkdown {
 
   /** All of a run, as far as it fits, in English and with times in UTC. */
   public static String of(RunView view) {
-    return of(new Glance(view, 0, 0, false), Locale.ENGLISH, ZoneOffset.UTC);
+    return of(new RunExcerpt(view, 0, 0, false), Locale.ENGLISH, ZoneOffset.UTC);
   }
 
   /**
@@ -55,8 +55,8 @@ public final class RunMarkdown {
    * @param language Japanese for {@code ja}, otherwise English
    * @param zone of the times shown
    */
-  public static String of(Glance glance, Locale language, ZoneId zone) {
-    return new RunMarkdown(language, zone).text(glance);
+  public static String of(RunExcerpt excerpt, Locale language, ZoneId zone) {
+    return new RunMarkdown(language, zone).text(excerpt);
   }
 
   /** What the run or a hand says of itself. */
@@ -64,8 +64,8 @@ public final class RunMarkdown {
     return escape(LocalTimes.in(Sentences.in(sentence, messages.language()), zone));
   }
 
-  private String text(Glance glance) {
-    RunView view = glance.view();
+  private String text(RunExcerpt excerpt) {
+    RunView view = excerpt.view();
     StringBuilder text = new StringBuilder();
     text.append(
         messages.text(
@@ -80,7 +80,7 @@ public final class RunMarkdown {
       String wrong = LocalTimes.in(Sentences.wrong(view.wrong(), messages.language()), zone);
       text.append(messages.text("wrong", escape(wrong))).append("\n\n");
     }
-    changed(glance, text);
+    changed(excerpt, text);
     if (view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
       text.append(messages.text("now", escape(now(view)))).append("\n\n");
     }
@@ -88,13 +88,15 @@ public final class RunMarkdown {
     view.forms().forEach(form -> form(view, form, text));
     view.held().forEach(held -> held(view, held, text));
     text.append(messages.text("steps")).append("\n\n");
-    if (glance.before() > 0) {
-      text.append("- ").append(messages.text("steps.before", number(glance.before()))).append('\n');
+    if (excerpt.before() > 0) {
+      text.append("- ")
+          .append(messages.text("steps.before", number(excerpt.before())))
+          .append('\n');
     }
     StepView.folded(view.steps().stream().limit(STEPS).toList()).stream()
         .filter(step -> !step.quiet())
         .forEach(step -> step(view, step, text));
-    int more = glance.after() + Math.max(0, view.steps().size() - STEPS);
+    int more = excerpt.after() + Math.max(0, view.steps().size() - STEPS);
     if (more > 0) {
       text.append("- ").append(messages.text("steps.more", number(more))).append('\n');
     }
@@ -108,15 +110,15 @@ public final class RunMarkdown {
     return view.state() == RunState.RUNNING ? Run.cut(now, NOW) : now;
   }
 
-  private void changed(Glance glance, StringBuilder text) {
-    RunView view = glance.view();
+  private void changed(RunExcerpt excerpt, StringBuilder text) {
+    RunView view = excerpt.view();
     text.append(messages.text("changed")).append(' ');
-    if (view.changes().isEmpty() && !glance.earlierChanges()) {
+    if (view.changes().isEmpty() && !excerpt.earlierChanges()) {
       text.append(messages.text("changed.nothing")).append("\n\n");
       return;
     }
     text.append("\n\n");
-    if (glance.earlierChanges()) {
+    if (excerpt.earlierChanges()) {
       text.append("- ").append(messages.text("changed.earlier")).append('\n');
     }
     for (RunView.Change change : view.changes()) {

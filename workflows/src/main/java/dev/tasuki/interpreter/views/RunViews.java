@@ -126,7 +126,7 @@ public final class RunViews {
   }
 
   /** What a person sees at one glance, at a cost that does not grow with the run. */
-  public Glance glance() {
+  public RunExcerpt excerpt() {
     int from = Math.max(0, run.memory.stack.size() - GLANCE_CHANGES);
     Open open = open();
     // Where people look first: what is held or asked, else what runs.
@@ -134,7 +134,7 @@ public final class RunViews {
     RunView view =
         view(
             open, changes(run.memory.stack.subList(from, run.memory.stack.size())), window.steps());
-    return new Glance(view, window.before(), window.after(), from > 0);
+    return new RunExcerpt(view, window.before(), window.after(), from > 0);
   }
 
   private RunView view(Open open, List<RunView.Change> changes, List<StepView> shown) {

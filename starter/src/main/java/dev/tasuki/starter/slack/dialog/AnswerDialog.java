@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record AnswerDialog(RunService service) {
   private static final String CHECKLIST = "checklist:";
 
-  SlackReply ask(Visit visit) {
+  SlackReply ask(PersonRequest visit) {
     RunView view = view(visit);
     RunView.Form form = form(visit, view);
     List<Block> blocks =
@@ -45,7 +45,7 @@ record AnswerDialog(RunService service) {
     return visit.form("answer", RunButtons.ANSWER, visit.request().value(), blocks);
   }
 
-  SlackReply sent(Visit visit) {
+  SlackReply sent(PersonRequest visit) {
     RunView view = view(visit);
     RunView.Form form = form(visit, view);
     List<Integer> ticked =
@@ -105,11 +105,11 @@ record AnswerDialog(RunService service) {
         Optional.empty());
   }
 
-  private RunView view(Visit visit) {
+  private RunView view(PersonRequest visit) {
     return service.page(visit.person(), visit.carried(StepReference.class).run()).view();
   }
 
-  private static RunView.Form form(Visit visit, RunView view) {
+  private static RunView.Form form(PersonRequest visit, RunView view) {
     return visit
         .carried(StepReference.class)
         .form(view)

@@ -21,11 +21,11 @@ record DecisionDialog(RunService service) {
 
   private static final String FIELD = "text";
 
-  SlackReply approve(Visit visit) {
+  SlackReply approve(PersonRequest visit) {
     return approve(visit, "");
   }
 
-  private SlackReply approve(Visit visit, String typed) {
+  private SlackReply approve(PersonRequest visit, String typed) {
     if (visit.person().equals(visit.listed()) || !needsListed(visit)) {
       return decide(visit, visit.person(), Verdict.APPROVE, "", typed);
     }
@@ -40,20 +40,20 @@ record DecisionDialog(RunService service) {
     }
   }
 
-  SlackReply askName(Visit visit) {
+  SlackReply askName(PersonRequest visit) {
     return ask(visit, "typed", InputElement.line("").with("max_length", 255));
   }
 
-  SlackReply named(Visit visit) {
+  SlackReply named(PersonRequest visit) {
     return given(visit, "typed", name -> approve(visit, TypedCommand.narrow(name)));
   }
 
-  SlackReply askReason(Visit visit) {
+  SlackReply askReason(PersonRequest visit) {
     return reasonForm(visit, question(visit), "", "");
   }
 
   static SlackReply reasonForm(
-      Visit visit, QuestionReference question, String asked, String reason) {
+      PersonRequest visit, QuestionReference question, String asked, String reason) {
     return visit.form(
         "deny",
         QuestionReference.DENY,
@@ -61,21 +61,21 @@ record DecisionDialog(RunService service) {
         blocks(visit, "deny", question, asked, InputElement.reason(reason)));
   }
 
-  SlackReply denied(Visit visit) {
+  SlackReply denied(PersonRequest visit) {
     return given(visit, "deny", reason -> decide(visit, visit.person(), Verdict.DENY, reason, ""));
   }
 
-  SlackReply askBreakGlass(Visit visit) {
+  SlackReply askBreakGlass(PersonRequest visit) {
     return ask(visit, "glass", InputElement.reason(""));
   }
 
-  SlackReply breakGlass(Visit visit) {
+  SlackReply breakGlass(PersonRequest visit) {
     return given(
         visit, "glass", reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
   }
 
   /** Many can edit a user group, so it counts only for a question that is known to be mild. */
-  private boolean needsListed(Visit visit) {
+  private boolean needsListed(PersonRequest visit) {
     QuestionReference clicked = question(visit);
     try {
       return service.page(visit.person(), clicked.workflowId()).view().questions().stream()
@@ -91,7 +91,8 @@ record DecisionDialog(RunService service) {
   }
 
   /** The click id is the same for every click of this person on this button: one decision. */
-  private SlackReply decide(Visit visit, Person as, Verdict verdict, String reason, String typed) {
+  private SlackReply decide(
+      PersonRequest visit, Person as, Verdict verdict, String reason, String typed) {
     SlackRequest click = visit.request();
     QuestionReference question = question(visit);
     boolean alone = click.name().equals(BREAK_GLASS);
@@ -122,7 +123,7 @@ record DecisionDialog(RunService service) {
                 alone)));
   }
 
-  private static SlackReply ask(Visit visit, String name, InputElement element) {
+  private static SlackReply ask(PersonRequest visit, String name, InputElement element) {
     return visit.form(
         name,
         visit.request().name(),
@@ -131,7 +132,11 @@ record DecisionDialog(RunService service) {
   }
 
   private static List<Block> blocks(
-      Visit visit, String name, QuestionReference question, String asked, InputElement element) {
+      PersonRequest visit,
+      String name,
+      QuestionReference question,
+      String asked,
+      InputElement element) {
     return List.of(
         Block.Section.of(
             visit.text(name + ".about", SlackText.code(question.workflowId(), 300))
@@ -140,12 +145,13 @@ record DecisionDialog(RunService service) {
         Block.Input.of(FIELD, visit.text(name + ".label"), element));
   }
 
-  private static SlackReply given(Visit visit, String name, Function<String, SlackReply> then) {
+  private static SlackReply given(
+      PersonRequest visit, String name, Function<String, SlackReply> then) {
     String text = visit.request().field(FIELD);
     return text.isEmpty() ? visit.mistake(FIELD, name + ".empty") : then.apply(text);
   }
 
-  private static QuestionReference question(Visit visit) {
+  private static QuestionReference question(PersonRequest visit) {
     return QuestionReference.parse(visit.request().value())
         .orElseThrow(() -> Declined.usage("not-ours"));
   }

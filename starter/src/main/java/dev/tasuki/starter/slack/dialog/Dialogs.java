@@ -20,9 +20,10 @@ import java.util.stream.Stream;
  * The tables of words, buttons and forms. A new one is a line here, and a word also one in help.
  */
 public final class Dialogs {
-  private final Map<String, BiFunction<Visit, TypedCommand, SlackReply>> words = new TreeMap<>();
-  private final Map<String, Function<Visit, SlackReply>> buttons = new TreeMap<>();
-  private final Map<String, Function<Visit, SlackReply>> forms = new TreeMap<>();
+  private final Map<String, BiFunction<PersonRequest, TypedCommand, SlackReply>> words =
+      new TreeMap<>();
+  private final Map<String, Function<PersonRequest, SlackReply>> buttons = new TreeMap<>();
+  private final Map<String, Function<PersonRequest, SlackReply>> forms = new TreeMap<>();
   private final LoadedChoices choices;
 
   public Dialogs(RunService service, TasukiConfiguration configuration, InstantSource clock) {
@@ -83,7 +84,7 @@ public final class Dialogs {
    *
    * @throws Declined or {@link dev.tasuki.problem.RunbookException} with what the person is told
    */
-  public SlackReply answer(Visit visit) {
+  public SlackReply answer(PersonRequest visit) {
     return switch (visit.request().kind()) {
       case COMMAND -> command(visit);
       case BUTTON -> buttons.getOrDefault(visit.request().name(), Dialogs::unknown).apply(visit);
@@ -98,9 +99,9 @@ public final class Dialogs {
     return LoadedChoices.withTyped(request, List.of());
   }
 
-  private SlackReply command(Visit visit) {
+  private SlackReply command(PersonRequest visit) {
     TypedCommand typed = TypedCommand.parse(visit.request().value());
-    BiFunction<Visit, TypedCommand, SlackReply> handler = words.get(typed.verb());
+    BiFunction<PersonRequest, TypedCommand, SlackReply> handler = words.get(typed.verb());
     if (handler == null) {
       throw Declined.usage(
           "typed.verb",
@@ -110,17 +111,19 @@ public final class Dialogs {
     return handler.apply(visit, typed);
   }
 
-  private static SlackReply unknown(Visit visit) {
+  private static SlackReply unknown(PersonRequest visit) {
     return new SlackReply.Refused(Declined.usage("not-ours").markup(visit.texts()));
   }
 
-  private void word(BiFunction<Visit, TypedCommand, SlackReply> handler, String... names) {
+  private void word(BiFunction<PersonRequest, TypedCommand, SlackReply> handler, String... names) {
     Stream.of(names).forEach(name -> words.put(name, handler));
   }
 
   /** A button that opens a form of the same name. */
   private void dialog(
-      String name, Function<Visit, SlackReply> clicked, Function<Visit, SlackReply> sent) {
+      String name,
+      Function<PersonRequest, SlackReply> clicked,
+      Function<PersonRequest, SlackReply> sent) {
     buttons.put(name, clicked);
     forms.put(name, sent);
   }

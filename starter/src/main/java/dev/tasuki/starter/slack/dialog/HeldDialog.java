@@ -28,7 +28,7 @@ record HeldDialog(RunService service) {
   private static final String UNDO = "undo";
   private static final String LEAVE = "leave";
 
-  SlackReply ask(Visit visit, WayOn way) {
+  SlackReply ask(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
     RunView.Held held = held(visit, view);
     String key = WaitMessage.wayKey(held, way.word());
@@ -63,7 +63,7 @@ record HeldDialog(RunService service) {
     return visit.form("held", RunButtons.way(way.word()), visit.request().value(), blocks);
   }
 
-  SlackReply ordered(Visit visit, WayOn way) {
+  SlackReply ordered(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
     RunView.Held held = held(visit, view);
     SlackRequest form = visit.request();
@@ -87,7 +87,7 @@ record HeldDialog(RunService service) {
                 form.field(PROOF))));
   }
 
-  SlackReply typedStop(Visit visit, TypedCommand typed) {
+  SlackReply typedStop(PersonRequest visit, TypedCommand typed) {
     typed.allow("reason", UNDO, LEAVE);
     RunView view =
         service
@@ -99,12 +99,12 @@ record HeldDialog(RunService service) {
         : stopForm(visit, view, said.size() == 1 ? said : List.of(), typed.reason(1));
   }
 
-  SlackReply askStop(Visit visit) {
+  SlackReply askStop(PersonRequest visit) {
     return stopForm(
         visit, service.page(visit.person(), visit.request().value()).view(), List.of(), "");
   }
 
-  SlackReply stopped(Visit visit) {
+  SlackReply stopped(PersonRequest visit) {
     return stop(
         visit,
         view(visit),
@@ -112,7 +112,7 @@ record HeldDialog(RunService service) {
         visit.request().field("reason"));
   }
 
-  private SlackReply stop(Visit visit, RunView view, boolean undo, String reason) {
+  private SlackReply stop(PersonRequest visit, RunView view, boolean undo, String reason) {
     return visit.said(
         service.command(
             visit.person(),
@@ -121,7 +121,7 @@ record HeldDialog(RunService service) {
   }
 
   private static SlackReply stopForm(
-      Visit visit, RunView view, List<String> chosen, String reason) {
+      PersonRequest visit, RunView view, List<String> chosen, String reason) {
     if (view.state().ended()) {
       throw outdated(visit, view);
     }
@@ -133,11 +133,11 @@ record HeldDialog(RunService service) {
   }
 
   /** Who decides what becomes of the changes sees them. */
-  private static String changed(Visit visit, RunView view) {
+  private static String changed(PersonRequest visit, RunView view) {
     return String.join("\n", RunMessage.changes(view, visit.runTexts(), MOST_CHANGES));
   }
 
-  private static Block changes(Visit visit, List<String> chosen) {
+  private static Block changes(PersonRequest visit, List<String> chosen) {
     return Block.Input.of(
         CHANGES,
         visit.text("stop.changes"),
@@ -160,7 +160,7 @@ record HeldDialog(RunService service) {
             + markup);
   }
 
-  static Declined outdated(Visit visit, RunView view) {
+  static Declined outdated(PersonRequest visit, RunView view) {
     return new Declined(
         RunbookError.QUESTION_CLOSED, "outdated", NowText.of(view, visit.language()));
   }
@@ -173,7 +173,7 @@ record HeldDialog(RunService service) {
     };
   }
 
-  private RunView view(Visit visit) {
+  private RunView view(PersonRequest visit) {
     StepReference step = visit.carried(StepReference.class);
     RunView view = service.page(visit.person(), step.run()).view();
     if (!view.firstRunId().equals(step.firstRunId())) {
@@ -182,7 +182,7 @@ record HeldDialog(RunService service) {
     return view;
   }
 
-  private static RunView.Held held(Visit visit, RunView view) {
+  private static RunView.Held held(PersonRequest visit, RunView view) {
     return visit.carried(StepReference.class).held(view).orElseThrow(() -> outdated(visit, view));
   }
 }

@@ -36,7 +36,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
 
   private static final int AT_ONCE = 10;
 
-  SlackReply home(Visit visit) {
+  SlackReply home(PersonRequest visit) {
     List<RunSummary> open = service.open(visit.person());
     List<Block> blocks = new ArrayList<>(List.of(SearchDialog.field(visit, "")));
     blocks.addAll(waiting(visit, open));
@@ -46,7 +46,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
     return visit.form("home", SearchDialog.FORM, "", blocks);
   }
 
-  SlackReply mine(Visit visit) {
+  SlackReply mine(PersonRequest visit) {
     List<RunSummary> open = service.open(visit.person());
     List<Block> blocks = waiting(visit, open);
     blocks.addAll(
@@ -57,14 +57,14 @@ record HomeDialog(RunService service, TargetLookup targets) {
     return visit.window("home", blocks);
   }
 
-  SlackReply open(Visit visit) {
+  SlackReply open(PersonRequest visit) {
     List<RunSummary> open = service.open(visit.person());
     return new SlackReply.Said(
         visit.text("status.open", Integer.toString(open.size())),
         listed(visit, "status.open", open));
   }
 
-  SlackReply locks(Visit visit) {
+  SlackReply locks(PersonRequest visit) {
     List<Block> rows = new ArrayList<>();
     for (LockSummary lock : service.locks(visit.person())) {
       String key = SlackText.code(lock.key(), 200);
@@ -104,7 +104,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
                 .isPresent();
   }
 
-  private List<Block> waiting(Visit visit, List<RunSummary> open) {
+  private List<Block> waiting(PersonRequest visit, List<RunSummary> open) {
     Predicate<RunSummary> ours = ofTeam(visit.person());
     // One branch of a run may ask while another works.
     List<RunSummary> likely =
@@ -135,7 +135,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
   }
 
   /** Absent where no worker answers, so that the other runs need not be asked. */
-  private Optional<List<Block>> needs(Visit visit, RunSummary run, boolean ours) {
+  private Optional<List<Block>> needs(PersonRequest visit, RunSummary run, boolean ours) {
     RunPage page;
     try {
       page = service.page(visit.person(), run.id());
@@ -170,7 +170,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
     return Optional.of(needs.stream().map(need -> row(visit, view.id(), title + need)).toList());
   }
 
-  private List<Block> listed(Visit visit, String heading, List<RunSummary> runs) {
+  private List<Block> listed(PersonRequest visit, String heading, List<RunSummary> runs) {
     Set<String> ids = runs.stream().map(RunSummary::runbook).collect(Collectors.toSet());
     Map<String, String> titles =
         service.runbooks().stream()
@@ -200,17 +200,17 @@ record HomeDialog(RunService service, TargetLookup targets) {
   }
 
   /** What Temporal itself ended keeps Temporal's word. */
-  private static String state(Visit visit, String word) {
+  private static String state(PersonRequest visit, String word) {
     return Stream.of(RunState.values()).anyMatch(state -> state.word().equals(word))
         ? visit.runTexts().text("state." + word)
         : SlackText.line(word, 40);
   }
 
-  private static Block row(Visit visit, String run, String markup) {
+  private static Block row(PersonRequest visit, String run, String markup) {
     return Block.Row.of(markup, Block.Button.of(visit.text("open"), RunButtons.DETAILS, run));
   }
 
-  private static List<Block> part(Visit visit, String heading, List<Block> rows) {
+  private static List<Block> part(PersonRequest visit, String heading, List<Block> rows) {
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(visit.text(heading, Integer.toString(rows.size()))));
     rows.stream().limit(MOST_ROWS).forEach(blocks::add);

@@ -37,7 +37,7 @@ record LoadedChoices(RunService service, TasukiConfiguration configuration) {
         .findFirst();
   }
 
-  SlackReply load(Visit visit) {
+  SlackReply load(PersonRequest visit) {
     SlackRequest request = visit.request();
     String source = request.name();
     if (source.equals(ChoicesRequest.NODES) || source.equals(ChoicesRequest.NAMESPACES)) {

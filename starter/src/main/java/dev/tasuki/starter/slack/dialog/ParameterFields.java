@@ -38,7 +38,8 @@ final class ParameterFields {
    *
    * @param onCluster whether nodes and namespaces can be loaded
    */
-  static Block of(Visit visit, Parameter parameter, Optional<Object> given, boolean onCluster) {
+  static Block of(
+      PersonRequest visit, Parameter parameter, Optional<Object> given, boolean onCluster) {
     List<String> initial =
         given.or(parameter::defaultValue).map(value -> texts(parameter, value)).orElse(List.of());
     return Block.Input.of(
@@ -48,7 +49,7 @@ final class ParameterFields {
   }
 
   /** What was filled in; an empty field is left out, so that its default counts. */
-  static SortedMap<String, Object> read(Visit visit, List<Parameter> parameters) {
+  static SortedMap<String, Object> read(PersonRequest visit, List<Parameter> parameters) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (Parameter parameter : parameters) {
       List<String> given = visit.request().values(idOf(parameter.name()));
@@ -69,7 +70,7 @@ final class ParameterFields {
 
   /** By the check that a start goes through. */
   static Map<String, String> mistakes(
-      Visit visit, List<Parameter> parameters, SortedMap<String, Object> values) {
+      PersonRequest visit, List<Parameter> parameters, SortedMap<String, Object> values) {
     Map<String, String> mistakes = new TreeMap<>();
     ParameterValues.check(parameters, values)
         .complaints()
@@ -105,7 +106,7 @@ final class ParameterFields {
   }
 
   private static InputElement element(
-      Visit visit, Parameter parameter, List<String> initial, boolean onCluster) {
+      PersonRequest visit, Parameter parameter, List<String> initial, boolean onCluster) {
     boolean several = parameter.type() == ParameterType.LIST;
     List<String> choices = texts(parameter, parameter.choices()).stream().distinct().toList();
     if (!choices.isEmpty()
@@ -170,7 +171,7 @@ final class ParameterFields {
     return parameter.max().map(max -> from.with("max_value", text(parameter, max))).orElse(from);
   }
 
-  private static String hint(Visit visit, Parameter parameter) {
+  private static String hint(PersonRequest visit, Parameter parameter) {
     List<String> parts =
         new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
     if (parameter.choices().isEmpty()

@@ -14,7 +14,7 @@ import java.util.Locale;
 record PauseDialog(RunService service) {
   private static final String PAUSE = "pause";
 
-  SlackReply typed(Visit visit, TypedCommand typed) {
+  SlackReply typed(PersonRequest visit, TypedCommand typed) {
     typed.allow("reason", "target", "all");
     SwitchRequest request = request(visit, typed, typed.reason(1));
     return typed.verb().equals(PAUSE) && request.reason().isEmpty()
@@ -22,12 +22,12 @@ record PauseDialog(RunService service) {
         : visit.said(service.turn(visit.person(), request));
   }
 
-  SlackReply askPause(Visit visit) {
+  SlackReply askPause(PersonRequest visit) {
     return pauseForm(visit, PAUSE + " " + visit.request().value());
   }
 
   /** What holds the run may be a pause of its target, or of everything: the person sees which. */
-  SlackReply askResume(Visit visit) {
+  SlackReply askResume(PersonRequest visit) {
     RunView view = service.page(visit.person(), visit.request().value()).view();
     String command =
         Stopped.resume(view)
@@ -44,7 +44,7 @@ record PauseDialog(RunService service) {
             visit.reason("").optionalIf(true)));
   }
 
-  SlackReply sent(Visit visit) {
+  SlackReply sent(PersonRequest visit) {
     return visit.said(
         service.turn(
             visit.person(),
@@ -54,12 +54,12 @@ record PauseDialog(RunService service) {
                 visit.request().field("reason"))));
   }
 
-  private static SlackReply pauseForm(Visit visit, String command) {
+  private static SlackReply pauseForm(PersonRequest visit, String command) {
     return visit.form(
         PAUSE, RunButtons.PAUSE, command, List.of(scope(visit, command), visit.reason("")));
   }
 
-  private static Block scope(Visit visit, String command) {
+  private static Block scope(PersonRequest visit, String command) {
     SwitchRequest request = request(visit, TypedCommand.parse(command), "");
     String what =
         request
@@ -78,7 +78,7 @@ record PauseDialog(RunService service) {
     return typed.flag("all") || typed.option("target").isPresent();
   }
 
-  private static SwitchRequest request(Visit visit, TypedCommand typed, String reason) {
+  private static SwitchRequest request(PersonRequest visit, TypedCommand typed, String reason) {
     // A run beside a target must not be taken for a reason: far more would be resumed.
     if (wide(typed) == typed.subject().isPresent()) {
       throw Declined.usage("typed.pause", typed.verb());

@@ -7,9 +7,9 @@ import dev.tasuki.configuration.WebUi;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.Mentions;
+import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.runmessage.QuestionMessage;
 import dev.tasuki.runmessage.RunMessage;
-import dev.tasuki.runmessage.Surroundings;
 import dev.tasuki.runmessage.Wait;
 import dev.tasuki.runmessage.WaitMessage;
 import java.time.InstantSource;
@@ -23,7 +23,7 @@ record RunDialog(
   /** Of Slack's 100 blocks in a window; what waits further shows once the first is answered. */
   private static final int ROOM = 95;
 
-  SlackReply status(Visit visit, TypedCommand typed) {
+  SlackReply status(PersonRequest visit, TypedCommand typed) {
     typed.allow();
     if (typed.subject().isEmpty()) {
       return home.open(visit);
@@ -32,14 +32,14 @@ record RunDialog(
     return new SlackReply.Said(message(visit).of(view).text(), message(visit).blocks(view));
   }
 
-  SlackReply show(Visit visit, TypedCommand typed) {
+  SlackReply show(PersonRequest visit, TypedCommand typed) {
     return typed
         .subject()
         .map(run -> window(visit, service.page(visit.person(), run).view()))
         .orElseGet(() -> home.mine(visit));
   }
 
-  SlackReply deny(Visit visit, TypedCommand typed) {
+  SlackReply deny(PersonRequest visit, TypedCommand typed) {
     if (typed.subject().isEmpty()) {
       return home.mine(visit);
     }
@@ -55,13 +55,13 @@ record RunDialog(
         typed.reason(typed.words().indexOf(question.gate()) == 1 ? 2 : 1));
   }
 
-  SlackReply details(Visit visit) {
+  SlackReply details(PersonRequest visit) {
     return window(visit, service.page(visit.person(), visit.request().value()).view());
   }
 
-  private SlackReply window(Visit visit, RunView view) {
-    Surroundings around =
-        new Surroundings(
+  private SlackReply window(PersonRequest visit, RunView view) {
+    MessageContext around =
+        new MessageContext(
             new Mentions(configuration.people(), configuration.policy(), clock),
             new WebUi(configuration)::of,
             page -> new Paged(List.of(), page.groups()));
@@ -99,7 +99,7 @@ record RunDialog(
         view.id(), question.gate(), question.revision(), question.digest());
   }
 
-  private RunMessage message(Visit visit) {
+  private RunMessage message(PersonRequest visit) {
     return new RunMessage(visit.runTexts(), visit.language(), new WebUi(configuration)::of);
   }
 }

@@ -34,7 +34,7 @@ record SearchDialog(RunService service) {
   private static final Pattern LABEL =
       Pattern.compile("(?<!\\w)([A-Za-z]\\w*)\\*? ?[=:](?=[*`\" ]{0,4}(\\w(?:[-\\w./:]*\\w)?))");
 
-  static Block field(Visit visit, String typed) {
+  static Block field(PersonRequest visit, String typed) {
     return Block.Input.of(
             "words",
             visit.text("search.label"),
@@ -42,19 +42,19 @@ record SearchDialog(RunService service) {
         .withHint(visit.text("search.hint"));
   }
 
-  SlackReply typed(Visit visit, TypedCommand typed) {
+  SlackReply typed(PersonRequest visit, TypedCommand typed) {
     return search(
         visit,
         Stream.concat(typed.words().stream(), typed.named().values().stream())
             .collect(Collectors.joining(" ")));
   }
 
-  SlackReply sent(Visit visit) {
+  SlackReply sent(PersonRequest visit) {
     return search(visit, visit.request().field("words"));
   }
 
   /** Labels in the message, such as {@code node=n1}, are filled into parameters of those names. */
-  SlackReply aboutMessage(Visit visit) {
+  SlackReply aboutMessage(PersonRequest visit) {
     String text =
         ShortText.of(
             TypedCommand.unescaped(textOf(visit.request().json().path("message"))),
@@ -88,7 +88,7 @@ record SearchDialog(RunService service) {
     return results(visit, "", rows.isEmpty() ? "search.none" : "search.about", rows);
   }
 
-  private SlackReply search(Visit visit, String typed) {
+  private SlackReply search(PersonRequest visit, String typed) {
     List<String> words =
         Stream.of(TypedCommand.narrow(typed).split("[\\s\\p{Z}]+"))
             .filter(word -> !word.isEmpty())
@@ -115,7 +115,8 @@ record SearchDialog(RunService service) {
             .toList());
   }
 
-  private static SlackReply results(Visit visit, String typed, String heading, List<Block> rows) {
+  private static SlackReply results(
+      PersonRequest visit, String typed, String heading, List<Block> rows) {
     List<Block> blocks =
         new ArrayList<>(
             List.of(
@@ -129,7 +130,11 @@ record SearchDialog(RunService service) {
   }
 
   private static Block row(
-      Visit visit, CheckedRunbook checked, String why, Map<String, String> labels, String reason) {
+      PersonRequest visit,
+      CheckedRunbook checked,
+      String why,
+      Map<String, String> labels,
+      String reason) {
     RunbookDefinition runbook = checked.definition(visit.language().getLanguage());
     SortedMap<String, Object> given = new TreeMap<>();
     runbook

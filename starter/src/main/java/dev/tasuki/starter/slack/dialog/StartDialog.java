@@ -41,7 +41,7 @@ record StartDialog(RunService service, StartForm form) {
   record Shown(StartRequest request, String cause) {}
 
   /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
-  SlackReply typed(Visit visit, TypedCommand typed) {
+  SlackReply typed(PersonRequest visit, TypedCommand typed) {
     RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
     StartRequest request = request(runbook, typed);
     boolean plans = typed.verb().equals("plan");
@@ -90,7 +90,7 @@ record StartDialog(RunService service, StartForm form) {
                             .primary()))));
   }
 
-  SlackReply filledIn(Visit visit) {
+  SlackReply filledIn(PersonRequest visit) {
     StartRequest request = form.read(visit);
     Map<String, String> mistakes =
         ParameterFields.mistakes(
@@ -101,7 +101,7 @@ record StartDialog(RunService service, StartForm form) {
   }
 
   /** Carries out what a diagnosis or a dry run only looked at. */
-  SlackReply execute(Visit visit) {
+  SlackReply execute(PersonRequest visit) {
     RunView view = service.page(visit.person(), visit.request().value()).view();
     return plan(
         visit,
@@ -116,11 +116,11 @@ record StartDialog(RunService service, StartForm form) {
             "slack-" + view.firstRunId()));
   }
 
-  SlackReply plan(Visit visit) {
+  SlackReply plan(PersonRequest visit) {
     return plan(visit, visit.carried(Shown.class));
   }
 
-  private SlackReply plan(Visit visit, Shown asked) {
+  private SlackReply plan(PersonRequest visit, Shown asked) {
     PlanAnswer plan = service.plan(visit.person(), asked.request());
     List<Block> blocks = new ArrayList<>();
     blocks.add(
@@ -136,7 +136,7 @@ record StartDialog(RunService service, StartForm form) {
     return visit.form("plan", PLAN, Json.write(pinned(asked, plan)), blocks);
   }
 
-  SlackReply confirmed(Visit visit) {
+  SlackReply confirmed(PersonRequest visit) {
     Shown shown = visit.carried(Shown.class);
     if (executes(shown.request())) {
       PlanAnswer plan = service.plan(visit.person(), shown.request());
@@ -148,11 +148,11 @@ record StartDialog(RunService service, StartForm form) {
     return start(visit, shown);
   }
 
-  private List<String> words(Visit visit, PlanAnswer plan, StartRequest request) {
+  private List<String> words(PersonRequest visit, PlanAnswer plan, StartRequest request) {
     return new PlanWords(visit.texts()).of(plan, form.runbook(visit, plan.runbook()), request);
   }
 
-  private SlackReply start(Visit visit, Shown shown) {
+  private SlackReply start(PersonRequest visit, Shown shown) {
     StartAnswer answer = service.start(visit.person(), shown.request(), shown.cause());
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -32,7 +32,7 @@ record StartForm(RunService service, LoadedChoices choices) {
     return runbook.target().name().toLowerCase(Locale.ROOT);
   }
 
-  RunbookDefinition runbook(Visit visit, String id) {
+  RunbookDefinition runbook(PersonRequest visit, String id) {
     Map<String, CheckedRunbook> all =
         service.runbooks().stream()
             .collect(Collectors.toMap(one -> one.definition().id(), one -> one));
@@ -49,7 +49,7 @@ record StartForm(RunService service, LoadedChoices choices) {
         .definition(visit.language().getLanguage());
   }
 
-  SlackReply offered(Visit visit) {
+  SlackReply offered(PersonRequest visit) {
     StartOffer offer = visit.carried(StartOffer.class);
     return open(
         visit,
@@ -63,12 +63,12 @@ record StartForm(RunService service, LoadedChoices choices) {
   }
 
   /** From the plan back to the form. */
-  SlackReply reopen(Visit visit) {
+  SlackReply reopen(PersonRequest visit) {
     return open(visit, Json.read(visit.request().note(), StartDialog.Shown.class).request());
   }
 
   /** Slack asks for choices without the other fields, so the form has to carry the target. */
-  SlackReply targetChosen(Visit visit) {
+  SlackReply targetChosen(PersonRequest visit) {
     return open(visit, read(visit));
   }
 
@@ -77,7 +77,7 @@ record StartForm(RunService service, LoadedChoices choices) {
     return request.target().isEmpty() && choices.configured(kindOf(runbook)).size() > 1;
   }
 
-  SlackReply open(Visit visit, StartRequest given) {
+  SlackReply open(PersonRequest visit, StartRequest given) {
     RunbookDefinition runbook = runbook(visit, given.runbook());
     String kind = kindOf(runbook);
     Collection<String> places = choices.configured(kind);
@@ -138,7 +138,7 @@ record StartForm(RunService service, LoadedChoices choices) {
         blocks);
   }
 
-  StartRequest read(Visit visit) {
+  StartRequest read(PersonRequest visit) {
     SlackRequest form = visit.request();
     StartRequest carried = Json.read(form.note(), StartRequest.class);
     RunbookDefinition runbook = runbook(visit, carried.runbook());

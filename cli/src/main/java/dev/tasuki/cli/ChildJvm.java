@@ -1,0 +1,100 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.installation.Installation;
+import dev.tasuki.installation.JavaOptions;
+import dev.tasuki.installation.Program;
+import dev.tasuki.message.Messages;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A heavy room, started as a JVM of its own with its own class path, so that the command line never
+ * loads its classes. It has this terminal, and ends when this process does.
+ */
+final class ChildJvm {
+  private final Terminal terminal;
+  private final Messages texts;
+
+  ChildJvm(Terminal terminal, Messages texts) {
+    this.terminal = terminal;
+    this.texts = texts;
+  }
+
+  /** Starts a service, whose memory is the operator's to set, with more variables than ours. */
+  Process serve(Program program, List<String> arguments, SortedMap<String, String> more) {
+    return start(program, List.of("-XX:+ExitOnOutOfMemoryError"), arguments, more);
+  }
+
+  /**
+   * Starts a program that ends by itself.
+   *
+   * @param heap of the JVM, such as {@code 160m}
+   */
+  Process work(Program program, String heap, List<String> arguments) {
+    List<String> options =
+        new ArrayList<>(
+            List.of("-Xmx" + heap, "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    options.addAll(installation().archiving(program, terminal.environment()));
+    options.addAll(List.of("-Xlog:disable", "-Xlog:all=off"));
+    return start(program, options, arguments, new TreeMap<>());
+  }
+
+  private Process start(
+      Program program,
+      List<String> options,
+      List<String> arguments,
+      SortedMap<String, String> more) {
+    List<String> command =
+        new ArrayList<>(
+            installation().command(program, JavaOptions.of(options, terminal.environment())));
+    command.addAll(arguments);
+    terminal.out().flush();
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().putAll(more);
+    try {
+      Process process = builder.start();
+      Runtime.getRuntime()
+          .addShutdownHook(
+              Thread.ofPlatform()
+                  .name("tasuki-end-" + program.module())
+                  .unstarted(() -> end(process)));
+      return process;
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCode.CANNOT_REACH, texts.text("room.unstarted", program.module()), e);
+    }
+  }
+
+  /** Waits for its end and gives its exit code. */
+  int await(Process process) {
+    try {
+      return process.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CliException(ExitCode.NO, texts.text("interrupted"), e);
+    }
+  }
+
+  /** Its own shutdown takes as long as it needs. */
+  private static void end(Process process) {
+    process.destroy();
+    try {
+      process.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Installation installation() {
+    String property = System.getProperty("tasuki.home", "");
+    String home = property.isEmpty() ? terminal.variable("TASUKI_HOME").orElse("") : property;
+    if (home.isEmpty()) {
+      throw new CliException(ExitCode.CANNOT_REACH, texts.text("room.home"));
+    }
+    return Installation.at(Path.of(home));
+  }
+}

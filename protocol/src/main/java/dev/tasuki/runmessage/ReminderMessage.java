@@ -1,0 +1,39 @@
+package dev.tasuki.runmessage;
+
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.SlackMessage;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.message.Messages;
+import dev.tasuki.run.RunView;
+import java.util.List;
+
+/** What calls a question to mind that nobody has answered: a message of its own in its thread. */
+public final class ReminderMessage {
+  private static final int LONGEST = 300;
+
+  private final Messages messages;
+  private final MessageContext around;
+
+  public ReminderMessage(Messages messages, MessageContext around) {
+    this.messages = messages;
+    this.around = around;
+  }
+
+  /** Names one reminder; each is posted once. */
+  public static String key(RunView.Question question) {
+    return "remind:" + question.gate() + ":" + question.revision() + ":" + question.reminders();
+  }
+
+  public SlackMessage of(RunView view, RunView.Question question) {
+    String text =
+        messages.text(
+            question.escalated() ? "remind.escalated" : "remind.open",
+            SlackText.line(question.ask(), LONGEST),
+            SlackText.line(Policies.needed(question, messages), LONGEST),
+            SlackText.date(question.expires()),
+            SlackText.code("tasuki approve " + view.id(), LONGEST),
+            around.mentions().deciding(view, question),
+            SlackText.link(around.pages().apply(view.id()), messages.text("run.open")));
+    return SlackMessage.of(text, List.of(Block.Section.of(text)));
+  }
+}

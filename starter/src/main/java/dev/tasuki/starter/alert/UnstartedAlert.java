@@ -1,0 +1,48 @@
+package dev.tasuki.starter.alert;
+
+import dev.tasuki.attempt.Notice;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.source.Alert;
+import dev.tasuki.starter.text.Bounded;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An alert that a runbook answers, and for which nothing is started.
+ *
+ * @param outcome as it is counted
+ * @param target that the alert names; empty where it is not the reason
+ */
+record UnstartedAlert(
+    Alert alert, String runbook, String outcome, String target, RunbookException why) {
+  private static final int LONGEST = 1_000;
+
+  AlertAnswer.NotStarted answer() {
+    return new AlertAnswer.NotStarted(alert.name(), runbook, why.error().id(), message());
+  }
+
+  Notice notice() {
+    return new Notice(
+        Notice.Kind.ALERT,
+        alert.name(),
+        runbook,
+        Optional.of(why.error()),
+        message(),
+        "/runbook start " + runbook);
+  }
+
+  /** People are told once of those that are mended alike. */
+  List<String> kind(String integration) {
+    // Which label is missing or which expression fails, but no value of this one alert.
+    String fault =
+        why.error() == RunbookError.EXPRESSION_INVALID
+            ? message().split(" has no value: ", 2)[0]
+            : target;
+    return List.of(integration, alert.name(), runbook, outcome, fault);
+  }
+
+  private String message() {
+    return Bounded.line(String.valueOf(why.getMessage()), LONGEST);
+  }
+}

@@ -1,0 +1,216 @@
+package dev.tasuki.starter.slack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.json.Json;
+import dev.tasuki.message.Messages;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.starter.slack.dialog.Declined;
+import dev.tasuki.starter.slack.dialog.Dialogs;
+import dev.tasuki.starter.slack.dialog.PersonRequest;
+import dev.tasuki.starter.slack.dialog.RunService;
+import dev.tasuki.starter.slack.dialog.SlackReply;
+import dev.tasuki.starter.slack.dialog.SlackRequest;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Where requests of Slack come in: verified first, then understood, then answered. */
+public final class SlackEndpoint implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SlackEndpoint.class);
+  private static final String SSL_CHECK = "ssl_check=1";
+  private static final int MOST_AT_ONCE = 256;
+
+  private final Settings settings;
+  private final Optional<SlackSignature> signature;
+  private final SlackCalls calls;
+  private final SlackPeople people;
+  private final Dialogs dialogs;
+  private final Optional<SlackSocket> socket;
+  private final Semaphore places = new Semaphore(MOST_AT_ONCE);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  /**
+   * What the endpoint needs to know.
+   *
+   * @param configuration one that has Slack
+   * @param people configured person of a Slack user id
+   * @param audit hears of each Slack user who is not let in
+   */
+  public record Settings(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Function<String, Optional<Person>> people,
+      BiConsumer<String, RunbookException> audit,
+      Clock clock) {
+    TasukiConfiguration.Slack slack() {
+      return configuration.slack().orElseThrow();
+    }
+  }
+
+  /** What Slack is answered. */
+  public record Answer(int status, Optional<String> contentType, String body) {}
+
+  public SlackEndpoint(Settings settings, RunService service) {
+    TasukiConfiguration.Slack slack = settings.slack();
+    Secrets secrets = settings.secrets();
+    this.settings = settings;
+    this.signature =
+        slack.appToken().isPresent() && slack.signingSecrets().isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new SlackSignature(
+                    () -> slack.signingSecrets().stream().map(secrets::find).toList(),
+                    settings.clock()));
+    this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()));
+    this.people = new SlackPeople(settings, calls);
+    this.dialogs = new Dialogs(service, settings.configuration(), settings.clock());
+    this.socket =
+        slack
+            .appToken()
+            .map(
+                token ->
+                    new SlackSocket(
+                        calls.client(), () -> secrets.find(token), this::answer, threads));
+    socket.ifPresent(SlackSocket::begin);
+  }
+
+  /**
+   * Answers one HTTP request.
+   *
+   * @param body as it came, not decoded
+   * @throws RunbookException {@code UNAUTHENTICATED} when Slack did not sign it
+   */
+  public Answer enter(byte[] body, Map<String, List<String>> headers) {
+    Map<String, List<String>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    byName.putAll(headers);
+    List<String> pairs = List.of(new String(body, StandardCharsets.UTF_8).split("&", 100));
+    if (pairs.contains(SSL_CHECK)) {
+      // Slack's probe of our certificate; it is answered and nothing else is done.
+      return new Answer(200, Optional.empty(), "");
+    }
+    signature
+        .orElseThrow(() -> new Declined(RunbookError.UNAUTHENTICATED, "socket-only").inEnglish())
+        .verify(
+            body, first(byName, SlackSignature.TIMESTAMP), first(byName, SlackSignature.SIGNATURE));
+    JsonNode payload;
+    try {
+      payload = payload(pairs);
+    } catch (IllegalArgumentException e) {
+      return new Answer(400, Optional.empty(), "");
+    }
+    String answer = answer(payload);
+    return new Answer(
+        200, Optional.of("application/json; charset=utf-8").filter(_ -> !answer.isEmpty()), answer);
+  }
+
+  private static JsonNode payload(List<String> pairs) {
+    ObjectNode form = Json.mapper().createObjectNode();
+    pairs.stream()
+        .map(pair -> pair.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> form.put(pair[0], URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
+    return form.has("payload") ? Json.read(form.path("payload").asText(), JsonNode.class) : form;
+  }
+
+  private String answer(JsonNode payload) {
+    SlackRequest request = new SlackRequest(payload);
+    if (request.kind() == SlackRequest.Kind.OTHER) {
+      return "";
+    }
+    AtomicReference<Messages> texts =
+        new AtomicReference<>(Messages.of(Dialogs.class, settings.configuration().language()));
+    Supplier<Messages> language = () -> Objects.requireNonNull(texts.get());
+    CompletableFuture<SlackReply> work;
+    try {
+      PersonRequest visit = admitted(request, () -> people.configured(request));
+      texts.set(visit.texts());
+      if (!places.tryAcquire()) {
+        throw new Declined(RunbookError.TARGET_THROTTLED, "busy");
+      }
+      work =
+          CompletableFuture.supplyAsync(
+                  () ->
+                      guarded(
+                          () -> {
+                            PersonRequest confirmed =
+                                admitted(request, () -> people.confirmed(visit));
+                            texts.set(confirmed.texts());
+                            return carryOut(confirmed);
+                          },
+                          language),
+                  threads)
+              .whenComplete((_, _) -> places.release());
+    } catch (Declined e) {
+      work = CompletableFuture.completedFuture(new SlackReply.Refused(e.markup(language.get())));
+    }
+    return new ReplyDelivery(request, language, calls, threads).deliver(work);
+  }
+
+  private PersonRequest admitted(SlackRequest request, Supplier<PersonRequest> check) {
+    try {
+      return check.get();
+    } catch (Declined e) {
+      settings.audit().accept(request.user(), e.inEnglish());
+      throw e;
+    }
+  }
+
+  /** Where Slack does not say who is in its user groups, they give nobody any right. */
+  private SlackReply carryOut(PersonRequest visit) {
+    try {
+      return dialogs.answer(people.withUserGroups(visit));
+    } catch (SlackCalls.Failed e) {
+      LOG.warn("Slack did not list its user groups: {}", e.word());
+      SlackReply reply = guarded(() -> dialogs.answer(visit), visit::texts);
+      return reply instanceof SlackReply.Refused(var why)
+          ? new SlackReply.Refused(
+              why + "\n" + visit.texts().text("who.groups", SlackText.line(e.word(), 100)))
+          : reply;
+    }
+  }
+
+  private static SlackReply guarded(Supplier<SlackReply> work, Supplier<Messages> texts) {
+    try {
+      return work.get();
+    } catch (Declined e) {
+      return new SlackReply.Refused(e.markup(texts.get()));
+    } catch (RunbookException e) {
+      return new SlackReply.Refused(Declined.markup(e, texts.get()));
+    } catch (RuntimeException e) {
+      LOG.error("a request from Slack failed by a mistake of ours", e);
+      return new SlackReply.Refused(texts.get().text("mistake"));
+    }
+  }
+
+  private static Optional<String> first(Map<String, List<String>> headers, String name) {
+    return headers.getOrDefault(name, List.of()).stream().findFirst();
+  }
+
+  @Override
+  public void close() {
+    socket.ifPresent(SlackSocket::close);
+    threads.close();
+    calls.close();
+  }
+}

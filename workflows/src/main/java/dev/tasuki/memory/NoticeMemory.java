@@ -1,0 +1,61 @@
+package dev.tasuki.memory;
+
+import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.attempt.Notice;
+import dev.tasuki.attempt.NoticeRequest;
+import dev.tasuki.attempt.NoticeTold;
+import io.temporal.activity.ActivityOptions;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Tells people once, and ends when nothing was heard of it for long. */
+public final class NoticeMemory implements MemoryWorkflow {
+  private static final ActivityOptions TELLING =
+      ActivityOptions.newBuilder()
+          .setStartToCloseTimeout(Duration.ofSeconds(30))
+          .setScheduleToCloseTimeout(Duration.ofHours(1))
+          .setSummary("tells people of something that does not work")
+          .build();
+
+  private long came;
+
+  @Override
+  public void run(Remembered thing) {
+    thing.tell().ifPresent(NoticeMemory::tell);
+    long known;
+    do {
+      known = came;
+      if (Workflow.getInfo().isContinueAsNewSuggested()) {
+        Workflow.continueAsNew(new Remembered(thing.quiet(), Optional.empty()));
+      }
+      long last = known;
+      Workflow.await(thing.quiet(), () -> came != last);
+    } while (came != known);
+  }
+
+  private static void tell(Notice notice) {
+    try {
+      var _ =
+          Workflow.newUntypedActivityStub(TELLING)
+              .execute(
+                  ActivityNames.NOTICE,
+                  NoticeTold.class,
+                  new NoticeRequest(
+                      Workflow.getInfo().getWorkflowId(),
+                      Workflow.getInfo().getFirstExecutionRunId(),
+                      Instant.ofEpochMilli(Workflow.currentTimeMillis()),
+                      notice));
+    } catch (ActivityFailure e) {
+      Workflow.getLogger(NoticeMemory.class)
+          .warn("People could not be told in chat: {} ({})", notice.why(), e.getMessage());
+    }
+  }
+
+  @Override
+  public void again() {
+    came++;
+  }
+}
