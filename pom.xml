@@ -429,6 +429,7 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              <!-- For the javac of a toolchain. On JDK 25 it runs inside Maven (.mvn/jvm.config), which saves a third of the time. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -446,7 +447,6 @@
               <arg>-J-XX:-BytecodeVerificationRemote</arg>
               <arg>-J-XX:MetaspaceSize=256m</arg>
             </compilerArgs>
-            <fork>true</fork>
           </configuration>
         </plugin>
         <plugin>
