@@ -151,6 +151,7 @@ final class DoctorIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void setupAddsWhatANamespaceLacksAndTheNextTimeNothing(Sandbox sandbox) throws IOException {
     Path configuration =
         file(

@@ -60,6 +60,7 @@ final class HealthyNodeIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void alertsOfANodeThatIsReplacedMeanwhileEndByThemselves(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String first = recovery.alert();

@@ -71,6 +71,7 @@ final class KillIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aKilledTemporalServerGoesOnFromItsDatabase(Sandbox sandbox) {
     round(
         sandbox, Sandbox::killTemporal, (_, barrier) -> barrier.release(), Sandbox::startTemporal);

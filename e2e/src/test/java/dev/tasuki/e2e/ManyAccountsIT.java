@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One run reads many accounts, regions and services, with a worker in a process of its own. */
+@OnlyInKillMatrix
 final class ManyAccountsIT {
   private static final List<String> REGIONS =
       List.of("ap-northeast-1", "eu-west-1", "us-east-1", "us-west-2");
@@ -70,9 +71,7 @@ final class ManyAccountsIT {
         Path.of("src/test/resources/dev/tasuki/e2e/many-accounts.yaml"),
         runbooks.resolve("many-accounts.yaml"));
     Files.writeString(runbooks.resolve("waiting.yaml"), WAITING);
-    if (Boolean.getBoolean("tasuki.kill-matrix")) {
-      Files.writeString(runbooks.resolve("many-clients.yaml"), manyClients());
-    }
+    Files.writeString(runbooks.resolve("many-clients.yaml"), manyClients());
     StringBuilder accounts = new StringBuilder("\naccounts:\n");
     for (String name : ACCOUNTS) {
       // The stand-in takes a key id of twelve digits for the account.
@@ -170,7 +169,6 @@ final class ManyAccountsIT {
   }
 
   @Test
-  @OnlyInKillMatrix
   void aWorkerWith200ClientsStaysBelow512Megabytes() {
     sandbox.aws().answerEverything();
     ChildProcess worker =

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
+@OnlyInKillMatrix
 final class ManyHandsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SHOP = "shop-of-many";

@@ -44,6 +44,7 @@ final class PauseIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aPauseStopsADrainAndSurvivesTheWorkerAndEachChangeHappensOnce(Sandbox sandbox) {
     Optional<String> target = Optional.of(sandbox.clusterName());
     Recovery recovery = Recovery.ofSomeNode(sandbox);

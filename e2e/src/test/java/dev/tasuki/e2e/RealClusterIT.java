@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs on a real control plane, whose API goes wrong and whose worker dies. */
 @Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
+@OnlyInKillMatrix
 final class RealClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String CROWD = "crowd";
@@ -79,7 +80,6 @@ final class RealClusterIT {
   }
 
   @Test
-  @OnlyInKillMatrix
   void aDrainOfAHundredPodsOverThreeKilledWorkersEvictsEachPodOnce() {
     String node = crowded();
     Recovery recovery = Recovery.of(sandbox, node);

@@ -173,6 +173,7 @@ final class RunsIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aBudgetThatForbidsEvictionIsNamedAndTheRunGoesOnByItself(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.beginBlocked();

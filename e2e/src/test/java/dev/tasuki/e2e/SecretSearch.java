@@ -77,19 +77,25 @@ public final class SecretSearch {
     return places;
   }
 
+  /** Reads each place once, however many secrets there are. */
   public static void assertNowhere(Map<String, String> secrets, Map<String, String> places) {
+    int length = secrets.values().stream().mapToInt(String::length).reduce(SHORTEST, Math::min);
+    Map<String, List<Map.Entry<String, String>>> byBeginning =
+        secrets.entrySet().stream()
+            .collect(Collectors.groupingBy(secret -> secret.getValue().substring(0, length)));
     List<String> found = new ArrayList<>();
-    secrets.forEach(
-        (name, secret) ->
-            places.forEach(
-                (place, content) -> {
-                  int at = content.indexOf(secret);
-                  if (at >= 0) {
-                    found.add(
-                        "%s in %s, behind: %s"
-                            .formatted(name, place, content.substring(Math.max(0, at - 80), at)));
-                  }
-                }));
+    places.forEach(
+        (place, content) -> {
+          for (int at = 0; at + length <= content.length(); at++) {
+            for (Map.Entry<String, String> secret :
+                byBeginning.getOrDefault(content.substring(at, at + length), List.of())) {
+              if (content.startsWith(secret.getValue(), at)) {
+                String before = content.substring(Math.max(0, at - 80), at);
+                found.add("%s in %s, behind: %s".formatted(secret.getKey(), place, before));
+              }
+            }
+          }
+        });
     assertThat(found).isEmpty();
   }
 

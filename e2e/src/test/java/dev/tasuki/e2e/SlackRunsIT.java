@@ -81,6 +81,7 @@ final class SlackRunsIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void formsAndTasksAreAnsweredAndTheEndArrivesThoughSlackRefusesIt(Sandbox sandbox)
       throws Exception {
     SeenInSlack seen = new SeenInSlack(sandbox);

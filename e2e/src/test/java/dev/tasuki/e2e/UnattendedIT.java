@@ -309,6 +309,7 @@ final class UnattendedIT {
 
   @Test
   @Order(9)
+  @OnlyInKillMatrix
   void aNewBundleIsPlannedAndThenKeptAndEditsInTemporalArePutBack() throws IOException {
     String changed = here.in("Europe/Berlin").id();
     String removed = here.in("America/New_York").id();

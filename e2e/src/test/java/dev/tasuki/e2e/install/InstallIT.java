@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.installation.Release;
 import dev.tasuki.json.Json;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each step of the page does what the page says, down to the change and its evidence. */
 @ExtendWith(NeedsAControlPlane.class)
 @Timeout(900)
+@OnlyInKillMatrix
 final class InstallIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Pattern TOKEN = Pattern.compile("^tsk_\\S+$", Pattern.MULTILINE);

@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -75,10 +76,9 @@ final class ContinuedMatrixIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aKilledTemporalServer() {
-    if (ALL) {
-      Round.parts(Round.inTurn(List.of(Construct.values()), MOMENTS)).forEach(round::killServer);
-    }
+    Round.parts(Round.inTurn(List.of(Construct.values()), MOMENTS)).forEach(round::killServer);
   }
 
   @Test
@@ -87,14 +87,10 @@ final class ContinuedMatrixIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aResetToEveryWorkflowTaskOfEveryExecution() {
     List<Setback> all = new ArrayList<>();
-    if (ALL) {
-      Construct.repeatable().forEach(construct -> all.addAll(round.everyTask(construct)));
-    } else {
-      all.add(new Setback(rig, Construct.PLAIN.plan(LedgerAction.ASK), 3));
-      all.add(new Setback(rig, Construct.UNDO.plan(LedgerAction.PROBE), 12));
-    }
+    Construct.repeatable().forEach(construct -> all.addAll(round.everyTask(construct)));
     round.setBack(all);
   }
 }

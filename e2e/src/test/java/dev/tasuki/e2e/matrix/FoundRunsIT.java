@@ -2,6 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.workflow.RunAttributes;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * attributes the namespace had when the run started. To it every history is long.
  */
 @Timeout(600)
+@OnlyInKillMatrix
 final class FoundRunsIT {
   private static final int LONG = 16;
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -121,7 +121,7 @@ final class KillMatrixIT {
   @Test
   @OnlyInKillMatrix
   void aLockThatIsHandedOver() {
-    for (LedgerAction kind : ALL ? KINDS : List.of(LedgerAction.PROBE)) {
+    for (LedgerAction kind : KINDS) {
       new Handover(rig, kind).whileItsHolderIsHit();
     }
     new Handover(rig, LedgerAction.TOKEN).betweenReleaseAndGrant();
@@ -169,6 +169,7 @@ final class KillMatrixIT {
   }
 
   @Test
+  @OnlyInKillMatrix
   void aChildThatIsResetWhileAChangeOfItIsOnItsWay() {
     List<Standing> all = round.standing(Round.all(Construct.CHILD, KINDS, List.of(At.ON_ITS_WAY)));
     all.forEach(

@@ -24,15 +24,17 @@ final class RestoredDatabaseIT {
       Together.each(all, Standing::assertEverythingHappenedOnce);
 
       rig.killWorker("b");
-      rig.restore();
-      // Nobody tells this worker, as when somebody sets the database back in secret.
-      rig.startWorker("untold", rig.temporalPort());
-      Together.each(all, Standing::assertEverythingHappenedOnce);
+      if (KillMatrixIT.ALL) {
+        rig.restore();
+        // Nobody tells this worker, as when somebody sets the database back in secret.
+        rig.startWorker("untold", rig.temporalPort());
+        Together.each(all, Standing::assertEverythingHappenedOnce);
+        rig.killWorker("untold");
+      }
 
       SortedMap<String, Long> asked = new TreeMap<>();
       all.forEach(one -> asked.put(one.run(), rig.ledger.asked(one.run())));
 
-      rig.killWorker("untold");
       rig.restore();
       rig.startWorkerAfterRestore("c");
 
@@ -47,7 +49,9 @@ final class RestoredDatabaseIT {
         .standing(
             Round.all(
                 Construct.PLAIN,
-                List.of(LedgerAction.values()),
+                KillMatrixIT.ALL
+                    ? List.of(LedgerAction.values())
+                    : List.of(LedgerAction.PROBE, LedgerAction.ASK),
                 List.of(At.AT_GATE, At.ON_ITS_WAY)));
   }
 
