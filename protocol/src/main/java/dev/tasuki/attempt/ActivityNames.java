@@ -44,6 +44,12 @@ public final class ActivityNames {
   /** Takes an {@link NoticeRequest}, answers an {@link NoticeTold}. */
   public static final String NOTICE = "tasuki.notice";
 
+  /** Takes an {@link IncidentCard}, answers an {@link IncidentPosted}. */
+  public static final String INCIDENT_CARD = "tasuki.incident-card";
+
+  /** Takes an {@link IncidentDelivery}, answers an {@link IncidentTold}. */
+  public static final String INCIDENT_NOTICE = "tasuki.incident-notice";
+
   private static final String LOOK = "/look";
   private static final String PROBE = "/probe";
 

@@ -1,5 +1,6 @@
 package dev.tasuki.attempt;
 
+import dev.tasuki.record.Occasion;
 import dev.tasuki.run.RunView;
 import java.time.Instant;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param paused since when the run has been seen to be paused; absent if it is not
  * @param complete whether {@code messages} has all that was ever posted, so that nothing has to be
  *     looked for; absent where the run does not know {@link Announced#later}
+ * @param occasion what the run belongs to
  */
 public record Announcement(
     RunView view,
@@ -24,7 +26,8 @@ public record Announcement(
     SortedMap<String, String> messages,
     Optional<Instant> at,
     Optional<Instant> paused,
-    Optional<Boolean> complete) {
+    Optional<Boolean> complete,
+    Optional<Occasion> occasion) {
   public Announcement {
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
   }
@@ -41,11 +44,16 @@ public record Announcement(
       SortedMap<String, String> messages,
       Optional<Instant> at,
       Optional<Instant> paused) {
-    this(view, run, messages, at, paused, Optional.empty());
+    this(view, run, messages, at, paused, Optional.empty(), Optional.empty());
   }
 
   /** The same news, from a run that knows this of its messages. */
   public Announcement knowing(SortedMap<String, String> posted, boolean all) {
-    return new Announcement(view, run, posted, at, paused, Optional.of(all));
+    return new Announcement(view, run, posted, at, paused, Optional.of(all), occasion);
+  }
+
+  /** The same news, from a run that belongs to this. */
+  public Announcement on(Optional<Occasion> what) {
+    return new Announcement(view, run, messages, at, paused, complete, what);
   }
 }

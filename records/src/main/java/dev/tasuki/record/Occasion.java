@@ -7,14 +7,23 @@ import java.util.Optional;
  *
  * @param incident its id, such as {@code INC-2026-0142}; empty for none
  * @param drill whether it is practice
+ * @param restrictedTo the only group, with {@code @}, that may know of the run
+ * @param severity of the incident when the run was started; absent where the id is only a label.
+ *     Where it is present, the run tells the incident how it goes
  */
-public record Occasion(String incident, boolean drill) {
+public record Occasion(
+    String incident, boolean drill, Optional<String> restrictedTo, Optional<String> severity) {
   private static final int LONGEST = 100;
 
   public Occasion {
     if (incident.length() > LONGEST) {
       throw new IllegalArgumentException("the id of an incident has at most 100 characters");
     }
+  }
+
+  /** One that is only a label. */
+  public Occasion(String incident, boolean drill) {
+    this(incident, drill, Optional.empty(), Optional.empty());
   }
 
   /** Empty where a run belongs to nothing. */

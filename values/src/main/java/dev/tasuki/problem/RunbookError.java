@@ -139,6 +139,11 @@ public enum RunbookError {
       "TSK345",
       REFUSED,
       "A step needs a system that tasuki.yml does not name; nothing was started."),
+  INCIDENT_UNKNOWN("TSK350", USAGE, "No incident has this id, or the caller may not know of it."),
+  INCIDENT_REFUSED(
+      "TSK351", REFUSED, "The incident does not take this command now, or not from this caller."),
+  CLOSING_REFUSED(
+      "TSK352", REFUSED, "A run, a debt, a leftover or an outside duty keeps the incident open."),
   // Targets.
   TARGET_TRANSIENT(
       "TSK401", TRANSIENT, "The target had passing trouble; the request had no effect."),

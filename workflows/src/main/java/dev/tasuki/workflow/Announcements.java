@@ -5,6 +5,7 @@ import dev.tasuki.attempt.Announced;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.RunView;
 import dev.tasuki.workflow.chat.LastNewsWorkflow;
@@ -47,6 +48,7 @@ final class Announcements {
   private final RunReference reference;
   private final Supplier<RunView> view;
   private final boolean wanted;
+  private final Optional<Occasion> occasion;
   private final WaitingMemo waiting;
   private SortedMap<String, String> messages;
   private Optional<RunView> sent = Optional.empty();
@@ -81,12 +83,14 @@ final class Announcements {
       RunReference reference,
       Supplier<RunView> view,
       boolean wanted,
+      Optional<Occasion> occasion,
       SortedMap<String, String> messages,
       WaitingMemo waiting) {
     this.interpreter = interpreter;
     this.reference = reference;
     this.view = view;
     this.wanted = wanted;
+    this.occasion = occasion;
     this.messages = messages;
     this.waiting = waiting;
   }
@@ -155,6 +159,7 @@ final class Announcements {
   private Announcement announcement(RunView now) {
     return reminders
         .announcement(now, reference, messages)
+        .on(occasion)
         .knowing(
             messages, complete && Workflow.getInfo().getRunId().equals(reference.firstRunId()));
   }

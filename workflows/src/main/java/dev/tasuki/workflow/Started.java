@@ -75,6 +75,7 @@ sealed interface Started {
               reference,
               () -> lines.over(interpreter.view()),
               input.announce(),
+              start.occasion(),
               messages,
               waiting),
           reference);

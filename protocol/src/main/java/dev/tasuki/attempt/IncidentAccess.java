@@ -1,0 +1,31 @@
+package dev.tasuki.attempt;
+
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
+import java.util.Optional;
+
+/**
+ * How a hand reaches incidents, in the name of its run. A restricted incident is unknown to a run
+ * that does not belong to it. All methods may be repeated, and throw {@link RunbookException} with
+ * the incident's refusal, or with {@code TARGET_TRANSIENT} where Temporal does not answer.
+ */
+public interface IncidentAccess {
+  /** Opens an incident, which the run joins, and gives its id. The same key opens one. */
+  String open(RunReference run, IncidentOpening opening, String key);
+
+  /** The same key counts once. */
+  Answer order(RunReference run, String incident, IncidentCommand command, String key);
+
+  IncidentView view(RunReference run, String incident);
+
+  /**
+   * The newest unresolved incident of a target and service that is neither restricted nor a drill.
+   */
+  Optional<String> openFor(RunReference run, String target, String service);
+
+  /** The id of its channel in Slack; empty while it has none. */
+  String channel(String incident);
+}

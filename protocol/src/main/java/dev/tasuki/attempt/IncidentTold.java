@@ -1,0 +1,18 @@
+package dev.tasuki.attempt;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What became of a notice.
+ *
+ * @param missed a line for each person or group that it could not reach, with the reason
+ * @param acknowledgedBy the person who answered at once, by a key of the phone
+ */
+public record IncidentTold(
+    List<String> reached, List<String> missed, Optional<String> acknowledgedBy) {
+  public IncidentTold {
+    reached = List.copyOf(reached);
+    missed = List.copyOf(missed);
+  }
+}

@@ -1,0 +1,203 @@
+package dev.tasuki.incident;
+
+import dev.tasuki.message.ShortText;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.UndoState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What an incident knows of one of its runs. Texts are cut, and lists hold their last entries.
+ *
+ * @param state the word of a {@link RunState}; {@value #STARTING} before its first word; {@value
+ *     #GONE} if it ended without one, or never began
+ * @param now what it is doing, or how it ended
+ * @param waits what it asks of people now
+ * @param answers what people said, without the fields of forms
+ */
+public record IncidentRun(
+    String id,
+    String runbook,
+    String title,
+    String target,
+    String mode,
+    String requester,
+    Instant started,
+    Optional<Instant> ended,
+    String state,
+    String now,
+    List<Asked> waits,
+    List<RunView.Change> changes,
+    List<RunView.Answered> answers,
+    List<RunView.Evidence> evidence) {
+  public static final String STARTING = "starting";
+  public static final String GONE = "gone";
+
+  private static final int TEXT = 300;
+  private static final int ENTRIES = 50;
+
+  public IncidentRun {
+    waits = List.copyOf(waits);
+    changes = List.copyOf(changes);
+    answers = List.copyOf(answers);
+    evidence = List.copyOf(evidence);
+  }
+
+  /**
+   * An open question.
+   *
+   * @param kind {@code gate}, {@code form} or {@code held}
+   * @param digest of a gate; otherwise empty
+   * @param who groups that may answer; empty for a held step
+   */
+  public record Asked(
+      String kind,
+      String path,
+      int revision,
+      String digest,
+      String text,
+      List<String> who,
+      Instant since) {
+    public static final String GATE = "gate";
+    public static final String FORM = "form";
+    public static final String HELD = "held";
+
+    public Asked {
+      who = List.copyOf(who);
+    }
+  }
+
+  public boolean open() {
+    return ended.isEmpty();
+  }
+
+  /** One that has said nothing yet. */
+  public static IncidentRun starting(String id, String requester, Instant at) {
+    String[] parts = id.split(":", -1);
+    return new IncidentRun(
+        id,
+        parts[0],
+        parts[0],
+        parts.length > 1 ? parts[1] : "",
+        "",
+        requester,
+        at,
+        Optional.empty(),
+        STARTING,
+        "",
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  /** The same, after Temporal has said that it is not there any more. */
+  public IncidentRun gone(Instant at) {
+    return new IncidentRun(
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        Optional.of(at),
+        GONE,
+        "",
+        List.of(),
+        changes,
+        answers,
+        evidence);
+  }
+
+  /** Without its changes, answers and evidence. */
+  public IncidentRun brief() {
+    return new IncidentRun(
+        id, runbook, title, target, mode, requester, started, ended, state, now, waits, List.of(),
+        List.of(), List.of());
+  }
+
+  /** It stays the same while a run only works on, so that it is told seldom. */
+  public static IncidentRun of(RunView run) {
+    return new IncidentRun(
+        run.id(),
+        run.runbook(),
+        cut(run.title()),
+        run.target().name(),
+        run.mode().word(),
+        run.requester().name(),
+        run.started(),
+        run.state().ended() ? run.ended().or(() -> Optional.of(run.started())) : Optional.empty(),
+        run.state().word(),
+        run.state().ended() ? cut(run.now()) : "",
+        last(waits(run)),
+        changes(run),
+        last(run.answers()).stream().map(IncidentRun::cut).toList(),
+        last(run.evidence()));
+  }
+
+  private static List<Asked> waits(RunView run) {
+    List<Asked> waits = new ArrayList<>();
+    for (RunView.Question it : run.questions()) {
+      List<String> who = it.approvals().stream().flatMap(List::stream).distinct().toList();
+      waits.add(
+          new Asked(
+              Asked.GATE, it.gate(), it.revision(), it.digest(), cut(it.ask()), who, it.asked()));
+    }
+    for (RunView.Form it : run.forms()) {
+      waits.add(
+          new Asked(
+              Asked.FORM, it.path(), it.revision(), "", cut(it.text()), it.who(), it.asked()));
+    }
+    for (RunView.Held it : run.held()) {
+      waits.add(
+          new Asked(
+              Asked.HELD, it.path(), it.revision(), "", cut(it.why()), List.of(), it.since()));
+    }
+    return waits;
+  }
+
+  /** Debts are kept before all others, since closing depends on them. */
+  private static List<RunView.Change> changes(RunView run) {
+    List<RunView.Change> debts =
+        last(run.changes().stream().filter(it -> it.undo() == UndoState.DEBT).toList());
+    List<RunView.Change> recent = last(run.changes());
+    return Stream.concat(debts.stream().filter(it -> !recent.contains(it)), recent.stream())
+        .map(
+            it ->
+                new RunView.Change(
+                    it.path(),
+                    it.action(),
+                    cut(it.what()),
+                    it.certain(),
+                    it.undo(),
+                    it.approvedBy(),
+                    it.at()))
+        .toList();
+  }
+
+  private static RunView.Answered cut(RunView.Answered it) {
+    return new RunView.Answered(
+        it.path(),
+        it.revision(),
+        it.what(),
+        it.person(),
+        it.at(),
+        cut(it.reason()),
+        new TreeMap<>(),
+        it.settled());
+  }
+
+  private static String cut(String text) {
+    return ShortText.of(text, TEXT);
+  }
+
+  private static <T> List<T> last(List<T> all) {
+    return all.subList(Math.max(0, all.size() - ENTRIES), all.size());
+  }
+}
