@@ -28,3 +28,6 @@ steps:
 outputs:
   changes: steps.trail.newest.orValue([])   # at most ten, the newest first
   latest: steps.trail.newest.orValue(["?"])[?0].orValue("-")   # "?": unreadable, "-": none
+  inWords: >-
+    {"en": steps.trail.newest.orValue(["unknown, since CloudTrail could not be read"])[?0].orValue("none was recorded"),
+    "ja": steps.trail.newest.orValue(["不明（CloudTrail を参照できません）"])[?0].orValue("記録なし")}

@@ -17,6 +17,7 @@ public final class FunctionNames {
           "has",
           "int",
           "json",
+          "listed",
           "matches",
           "max",
           "min",

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
- * waves of which the last size repeats, {@code json(text)}, {@link CompactFunction}, and those of
- * {@link ListFunctions}.
+ * waves of which the last size repeats, {@code json(text)}, {@code listed(names, "none")}, {@link
+ * CompactFunction}, and those of {@link ListFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -64,6 +64,16 @@ final class HouseFunctions {
                 ListType.create(ListType.create(item)),
                 ListType.create(item),
                 ListType.create(SimpleType.INT))));
+    all.add(
+        CelFunctionDecl.newFunctionDeclaration(
+            "listed",
+            CelOverloadDecl.newGlobalOverload(
+                "listed_list_string",
+                SimpleType.STRING,
+                ListType.create(SimpleType.STRING),
+                SimpleType.STRING),
+            CelOverloadDecl.newGlobalOverload(
+                "listed_string_string", SimpleType.STRING, SimpleType.STRING, SimpleType.STRING)));
     return all;
   }
 
@@ -82,7 +92,27 @@ final class HouseFunctions {
             "chunks",
             CelFunctionBinding.from(
                 "chunks_list_list", List.class, List.class, HouseFunctions::chunks)));
+    bindings.addAll(
+        CelFunctionBinding.fromOverloads(
+            "listed",
+            CelFunctionBinding.from(
+                "listed_list_string", List.class, String.class, HouseFunctions::listed),
+            CelFunctionBinding.from(
+                "listed_string_string",
+                String.class,
+                String.class,
+                (text, ifEmpty) -> text.isEmpty() ? ifEmpty : text)));
     return bindings;
+  }
+
+  private static Object listed(List<?> items, String ifEmpty) {
+    if (!items.stream().allMatch(String.class::isInstance)) {
+      throw new IllegalArgumentException(
+          "listed takes a list of text; convert each item with string()");
+    }
+    return items.isEmpty()
+        ? ifEmpty
+        : String.join(", ", items.stream().map(String::valueOf).toList());
   }
 
   /** What is {@code null} in it is left out, as everywhere. */

@@ -2,6 +2,7 @@ package dev.tasuki.link;
 
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.expression.TemplateText;
+import dev.tasuki.expression.TranslatedExpression;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.parse.ParsedTexts;
 import dev.tasuki.problem.NearestName;
@@ -77,7 +78,8 @@ public final class Translations {
             NearestName.of(key, wanted.keySet())
                 .map(near -> problem.withHint("did you mean \"" + near + "\"?"))
                 .orElse(problem.withHint("remove it")));
-      } else if (templatesFit(entry.getValue(), wanted.getOrDefault(key, ""), problems)) {
+      } else if (templatesFit(
+          entry.getValue(), wanted.getOrDefault(key, ""), file.language().text(), problems)) {
         given.put(key, entry.getValue().text());
       }
     }
@@ -101,8 +103,9 @@ public final class Translations {
     }
   }
 
-  /** Only what has been checked in the original may be evaluated. */
-  private static boolean templatesFit(Scalar translated, String original, Problems problems) {
+  /** Only what has been checked in the original may be evaluated, in whatever words. */
+  private static boolean templatesFit(
+      Scalar translated, String original, String language, Problems problems) {
     SortedSet<String> checked = codes(original);
     TemplateText template = TemplateText.parse(translated.text());
     boolean fit = true;
@@ -113,7 +116,10 @@ public final class Translations {
       return false;
     }
     for (TemplateText.Part part : template.parts()) {
-      if (part instanceof TemplateText.Code code && !checked.contains(code.text().strip())) {
+      if (part instanceof TemplateText.Code code
+          && !checked.contains(code.text().strip())
+          && checked.stream()
+              .noneMatch(one -> TranslatedExpression.fits(one, code.text(), language))) {
         fit = false;
         problems.error(
             RunbookError.TEMPLATE_INVALID,

@@ -85,6 +85,8 @@ final class ExpressionsTest {
         "steps.fleet.items.map(n, n.name).join(', ') == 'n1, n2'",
         "compact([{'a': '', 'b': {'c': []}, 'd': 0, 'e': false, 'f': 1}], ['f']) == [{'d': 0, 'e': false}]",
         "compact({'at': timestamp(0), 'names': ['']}, []) == {'names': ['']}",
+        "listed(['a', 'b'], 'none') == 'a, b' && listed([], 'none') == 'none'",
+        "listed('a; b', 'none') == 'a; b' && listed('', 'none') == 'none'",
         "quantity('1Ki') == 1024.0 && quantity('250m') == 0.25",
         "chunks([1, 2, 3, 4, 5, 6], [1, 2]) == [[1], [2, 3], [4, 5], [6]]"
       })
@@ -129,6 +131,7 @@ final class ExpressionsTest {
         "duration('1 day')",
         "quantity('1 GB')",
         "chunks([1], [0])",
+        "listed([dyn(1)], 'none')",
         "'a'.matches('(')",
         ""
       })
