@@ -456,7 +456,6 @@
             <argLine>${test.jvm}</argLine>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
-              <tasuki.model.runbooks>${tasuki.model.runbooks}</tasuki.model.runbooks>
               <!-- ArchUnit reads no classes of libraries: its rules need their names only. -->
               <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
               <archunit.classResolver.args>dev.tasuki,java.lang,java.util.concurrent,org.jspecify</archunit.classResolver.args>
@@ -480,6 +479,7 @@
               <tasuki.home>${maven.multiModuleProjectDirectory}</tasuki.home>
               <tasuki.kill-matrix>${tasuki.kill-matrix}</tasuki.kill-matrix>
               <tasuki.browser>${tasuki.browser}</tasuki.browser>
+              <tasuki.model.runbooks>${tasuki.model.runbooks}</tasuki.model.runbooks>
               <tasuki.pictures>${tasuki.pictures}</tasuki.pictures>
             </systemPropertyVariables>
           </configuration>

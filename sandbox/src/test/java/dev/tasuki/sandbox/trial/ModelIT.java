@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What checks, runs, and does what the language's description says: random runbooks on the real
  * workflow against a model that was written for this test alone. Each history is replayed.
  */
-final class ModelTest {
+final class ModelIT {
   private static final int RUNBOOKS = Integer.getInteger("tasuki.model.runbooks", 150);
   private static final long SEED = Long.getLong("tasuki.model.seed", 1);
   private static final int AT_ONCE = 2;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * finally}, debts; and those of the six runbooks that the language is written with.
  */
 @Timeout(300)
-final class WrittenTrialsTest {
+final class WrittenTrialsIT {
   private static final TrialText TEXT = new TrialText(Locale.ENGLISH, false);
 
   private static final List<Path> FOLDERS =
@@ -55,7 +55,7 @@ final class WrittenTrialsTest {
       for (TrialCase one : file.cases(List.of())) {
         lines.add(one.name());
         runner.play(file.runbook().orElseThrow(), one).findings().stream()
-            .map(WrittenTrialsTest::said)
+            .map(WrittenTrialsIT::said)
             .forEach(lines::add);
       }
     }
