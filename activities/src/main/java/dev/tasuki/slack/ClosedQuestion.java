@@ -6,6 +6,7 @@ import com.slack.api.model.block.ActionsBlock;
 import com.slack.api.model.block.ContextBlock;
 import com.slack.api.model.block.HeaderBlock;
 import com.slack.api.model.block.LayoutBlock;
+import com.slack.api.model.block.SectionBlock;
 import com.slack.api.util.json.GsonFactory;
 import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.SlackMessage;
@@ -15,6 +16,7 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,7 @@ final class ClosedQuestion {
         }
         // How many had approved, and how to answer.
         case ActionsBlock _, ContextBlock _ -> {}
+        case SectionBlock section when callsPeople(section) -> {}
         default -> blocks.add(Json.read(gson.toJson(block), SortedMap.class));
       }
     }
@@ -58,6 +61,11 @@ final class ClosedQuestion {
     }
     String text = ShortText.of(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
     return new SlackMessage(text, Json.write(blocks.stream().limit(MOST_BLOCKS).toList()));
+  }
+
+  private boolean callsPeople(SectionBlock section) {
+    return section.getText() != null
+        && section.getText().getText().startsWith(messages.text("question.call", ""));
   }
 
   /** The question itself, behind what became of it. */
@@ -73,6 +81,9 @@ final class ClosedQuestion {
   private String decision(RunView view, QuestionKey key, String outcome) {
     List<String> lines = new ArrayList<>();
     lines.add(messages.text("closed." + outcome));
+    if (outcome.equals("closed") && view.state().ended()) {
+      lines.add(messages.text("run.result", RunMessage.now(view, messages)));
+    }
     answers(view, key)
         .forEach(
             answer ->

@@ -51,7 +51,7 @@ public final class QuestionMessage {
                 "question.where",
                 SlackText.line(view.title(), LONGEST),
                 SlackText.line(view.target().name(), LONGEST)),
-            effect(view, question));
+            effect(view, question) + call(view, question).map(call -> "\n" + call).orElse(""));
     return SlackMessage.of(text, blocks(view, question, false));
   }
 
@@ -68,6 +68,7 @@ public final class QuestionMessage {
       blocks.add(Block.Section.of(SlackText.line(question.ask(), 2 * LONGEST)));
     }
     blocks.add(Block.Section.of(effect(view, question)));
+    call(view, question).map(Block.Section::of).ifPresent(blocks::add);
     blocks.add(Block.Section.ofFields(fields(view, question)));
     Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
     List<Block> last = new ArrayList<>();
@@ -180,12 +181,15 @@ public final class QuestionMessage {
             : "\n"
                 + messages.text(
                     "run.wrong",
-                    SlackText.line(Sentences.wrong(view.wrong(), messages.language()), LONGEST));
-    String called = around.mentions().deciding(view, question);
-    return messages.text("question.effect", first)
-        + also
-        + wrong
-        + (called.isEmpty() ? "" : "\n" + messages.text("question.call", called));
+                    SlackText.said(Sentences.wrong(view.wrong(), messages.language()), LONGEST));
+    return messages.text("question.effect", first) + also + wrong;
+  }
+
+  /** It has a block of its own, which goes when the question closes. */
+  private Optional<String> call(RunView view, RunView.Question question) {
+    return Optional.of(around.mentions().deciding(view, question))
+        .filter(called -> !called.isEmpty())
+        .map(called -> messages.text("question.call", called));
   }
 
   private String effect(String sentence, int max) {

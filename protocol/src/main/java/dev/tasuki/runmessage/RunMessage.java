@@ -103,7 +103,7 @@ public final class RunMessage {
               view.state() == RunState.DONE && view.mode() == Mode.EXECUTE
                   ? "run.was-wrong"
                   : "run.wrong",
-              SlackText.line(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
+              SlackText.said(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
     }
     if (!view.reason().isEmpty()) {
       lines.add(messages.text("run.reason", SlackText.line(view.reason(), LONGEST_REASON)));
@@ -112,9 +112,7 @@ public final class RunMessage {
     List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
     if (waits.isEmpty() || view.state() == RunState.PAUSED || view.state() == RunState.RUNNING) {
       lines.add(
-          messages.text(
-              view.state().ended() ? "run.result" : "run.now",
-              SlackText.said(now(view), LONGEST_RESULT)));
+          messages.text(view.state().ended() ? "run.result" : "run.now", now(view, messages)));
     }
     waits.stream().limit(2).forEach(wait -> lines.add(messages.text("run.waiting", wait)));
     return lines;
@@ -135,14 +133,16 @@ public final class RunMessage {
     return lines;
   }
 
-  /** Without the state in front, which the title has. */
-  private String now(RunView view) {
-    String now = NowText.of(view, language);
-    return Stream.of(view.state().word(), messages.text("state." + view.state().word()))
-        .filter(state -> view.state().ended() && now.startsWith(state + ": "))
-        .findFirst()
-        .map(state -> now.substring(state.length() + 2))
-        .orElse(now);
+  /** What the run does now, or its result; without the state in front, which the title has. */
+  public static String now(RunView view, Messages messages) {
+    String now = NowText.of(view, messages.language());
+    String said =
+        Stream.of(view.state().word(), messages.text("state." + view.state().word()))
+            .filter(state -> view.state().ended() && now.startsWith(state + ": "))
+            .findFirst()
+            .map(state -> now.substring(state.length() + 2))
+            .orElse(now);
+    return SlackText.said(said, LONGEST_RESULT);
   }
 
   private List<String> waitingFor(RunView view) {

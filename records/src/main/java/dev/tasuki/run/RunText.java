@@ -159,7 +159,9 @@ public final class RunText {
     return view.wrong().isEmpty()
         ? Cell.of(messages.text("wrong.nothing"))
         : new Cell(
-            TerminalText.line(Sentences.wrong(view.wrong(), style.language())), TerminalColour.BAD);
+            TerminalText.line(
+                LocalTimes.in(Sentences.wrong(view.wrong(), style.language()), style.zone())),
+            TerminalColour.BAD);
   }
 
   private String change(RunView view, Change change) {

@@ -21,7 +21,7 @@ final class ChildrenNamed implements Rule {
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(run, "run"),
             "a runbook that is chosen while the run goes on is only proposed to people, unless another step names it",
-            "write \"mode: propose\", so that people start it, or the id of one");
+            "write \"mode: propose\", so that people start it, or name the runbook by its id");
       }
     }
   }

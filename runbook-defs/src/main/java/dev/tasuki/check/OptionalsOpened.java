@@ -44,7 +44,7 @@ final class OptionalsOpened implements ExpressionRule {
           RunbookError.EXPRESSION_INVALID,
           list,
           "an item of this list may be absent, and then it cannot be joined",
-          "open it where the list is written: .orValue(…)");
+          "give a default where the list is written: .orValue(…)");
     }
   }
 
@@ -60,7 +60,7 @@ final class OptionalsOpened implements ExpressionRule {
         tree,
         "%s may be absent: it was put into a map as an optional, and nothing says what counts then"
             .formatted(name.isEmpty() ? "a value" : "\"" + name + "\""),
-        "open it where the map is written, or here: %s.orValue(…)"
+        "give a default where the map is written, or here: %s.orValue(…)"
             .formatted(name.isEmpty() ? "…" : name));
   }
 }

@@ -21,3 +21,9 @@ steps:
       - id: each
         run: "${one}"
         mode: diagnose
+  - id: putTogether
+    run: node-${params.chosen}
+    mode: diagnose
+  - id: byCondition
+    run: '${target.environment == "production" ? "node-retire" : "node-replace"}'
+    mode: diagnose

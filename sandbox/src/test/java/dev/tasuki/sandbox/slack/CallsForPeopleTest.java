@@ -3,8 +3,11 @@ package dev.tasuki.sandbox.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.Announcement;
+import dev.tasuki.json.Json;
+import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.RunView.Answered;
+import dev.tasuki.run.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -156,9 +159,11 @@ class CallsForPeopleTest {
   private String closed(RunView after) throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
       var known = fixture.announce(Views.asking(now, "Replace n1?", 1), new TreeMap<>());
+      assertThat(fixture.replies("Replace n1?").getFirst()).contains("Please decide");
       fixture.announce(after, known);
       String text = fixture.replies("Replace n1?").getFirst();
-      assertThat(text).doesNotContain("Approval needed", "of 1 approved", "tasuki.approve");
+      assertThat(text)
+          .doesNotContain("Approval needed", "Please decide", "of 1 approved", "tasuki.approve");
       return text;
     }
   }
@@ -178,6 +183,28 @@ class CallsForPeopleTest {
         .contains("Denied · Replace n1?", "denied by ben", "not now");
     assertThat(closed(running.withAnswers(List.of(said("break-glass", "ben", now, "", true)))))
         .contains("passed by ben alone", "has to review it");
+  }
+
+  @Test
+  void aQuestionWhosePremiseIsGoneClosesWithTheReason() throws Exception {
+    SortedMap<String, Object> ended =
+        Json.tree(Views.view(now, "", RunState.NO_ACTION, StepState.SKIPPED, List.of()));
+    ended.put("now", "no-action: There is nothing left to do: n1 is Ready again.");
+
+    assertThat(closed(Json.read(Json.write(ended), RunView.class)))
+        .contains("Closed · ", "*Result:* There is nothing left to do: n1 is Ready again.");
+  }
+
+  @Test
+  void aResolvedAlertHasItsTimeInTheZoneOfTheReader() throws Exception {
+    Instant resolved = Instant.parse("2026-11-22T09:00:00Z");
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(
+          Views.running(now, "the alert Hot is resolved since " + resolved), new TreeMap<>());
+
+      assertThat(Json.write(fixture.slack.messages()))
+          .contains("is resolved since <!date^" + resolved.getEpochSecond());
+    }
   }
 
   @Test
