@@ -12,6 +12,7 @@ import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
@@ -69,7 +70,7 @@ final class ApprovalCheck {
     }
     GateProof proof = call.approval().get();
     checkQuestion(call, action, proof, start);
-    GatePolicy needed = policy.apply(request(call, proof.question(), risk));
+    GatePolicy needed = policy.apply(request(call, proof.question(), risk, start));
     if (needed.contain().filter(rule -> rule.covers(action, proof.aside())).isPresent()) {
       return List.of();
     }
@@ -163,9 +164,15 @@ final class ApprovalCheck {
     }
   }
 
-  private GateRequest request(ActionCall call, GateQuestion question, Risk risk) {
+  private GateRequest request(
+      ActionCall call, GateQuestion question, Risk risk, StartRecord start) {
     return new GateRequest(
-        call.run().runbook(), question.gate(), risk, judged(call, question), question.approvers());
+        call.run().runbook(),
+        question.gate(),
+        risk,
+        judged(call, question),
+        question.approvers(),
+        start.occasion().flatMap(Occasion::severity));
   }
 
   private void checkPeople(
@@ -175,7 +182,7 @@ final class ApprovalCheck {
       List<DecisionRecord> decisions,
       StartRecord start,
       ChangedBy changed) {
-    GateRequest request = request(call, question, risk);
+    GateRequest request = request(call, question, risk, start);
     GatePolicy needed = policy.apply(request);
     if (decisions.stream().anyMatch(decision -> passesAlone(decision, needed))) {
       return;

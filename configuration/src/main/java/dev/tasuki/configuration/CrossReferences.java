@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.incident.IncidentView;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.Problems;
@@ -59,6 +60,7 @@ final class CrossReferences {
     this.problems = problems;
 
     known(Kind.APPROVER).add(OWNER);
+    known(Kind.APPROVER).add(IncidentView.COMMANDER);
   }
 
   private SortedSet<String> known(Kind kind) {

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.TasukiConfiguration.Rule;
+import dev.tasuki.incident.rule.IncidentSeverity;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.ContainFirst;
 import java.time.Duration;
@@ -21,6 +22,9 @@ final class PolicyReader {
   private static final long MOST_APPROVALS = 10;
   private static final Duration HOUR = Duration.ofHours(1);
   private static final List<String> RISKS = Arrays.stream(Risk.values()).map(Risk::word).toList();
+
+  private static final List<String> SEVERITIES =
+      Arrays.stream(IncidentSeverity.values()).map(IncidentSeverity::word).toList();
 
   /** What holds where the file is silent: the owner's people, two of them from dangerous up. */
   static final Policy SHIPPED =
@@ -118,6 +122,7 @@ final class PolicyReader {
             : in.yaml().whole("number", 1, MOST_APPROVALS).orElse(1L).intValue(),
         in.yaml().duration("expires").orElse(HOUR),
         in.yaml().duration("valid-for").orElse(HOUR),
-        each);
+        each,
+        in.values("severities", ValueForm.oneOf(SEVERITIES, "severity", "severities")));
   }
 }

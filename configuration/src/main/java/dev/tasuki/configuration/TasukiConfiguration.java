@@ -321,6 +321,7 @@ public record TasukiConfiguration(
    * @param approvers groups; {@code @owner} is the group that owns the target
    * @param number of approvals, each by another person of any of these groups
    * @param each one approval of each of the groups is needed instead
+   * @param severities of the run's incident; empty for any, and for runs outside incidents
    */
   public record Rule(
       List<String> risks,
@@ -329,12 +330,26 @@ public record TasukiConfiguration(
       int number,
       Duration expires,
       Duration validFor,
-      boolean each) {
+      boolean each,
+      List<String> severities) {
 
     public Rule {
       risks = List.copyOf(risks);
       environments = List.copyOf(environments);
       approvers = List.copyOf(approvers);
+      severities = List.copyOf(severities);
+    }
+
+    /** One for runs in and outside incidents. */
+    public Rule(
+        List<String> risks,
+        List<String> environments,
+        List<String> approvers,
+        int number,
+        Duration expires,
+        Duration validFor,
+        boolean each) {
+      this(risks, environments, approvers, number, expires, validFor, each, List.of());
     }
   }
 

@@ -71,6 +71,7 @@ final class ArchitectureTest {
   };
   private static final String[] WORKFLOWS = {
     "dev.tasuki.breaker..",
+    "dev.tasuki.coordination..",
     "dev.tasuki.handler..",
     "dev.tasuki.history..",
     "dev.tasuki.interpreter..",

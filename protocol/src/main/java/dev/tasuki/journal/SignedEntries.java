@@ -1,5 +1,7 @@
 package dev.tasuki.journal;
 
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.AnswerRecord;
@@ -38,7 +40,9 @@ public final class SignedEntries {
           TakeRecord.class,
           SwitchRecord.class,
           FreezeRecord.class,
-          BreakerRecord.class);
+          BreakerRecord.class,
+          IncidentOrigin.class,
+          IncidentRecord.class);
 
   private SignedEntries() {}
 

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Rule;
+import dev.tasuki.incident.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.BreakGlass;
@@ -35,7 +36,8 @@ public final class GatePolicies {
   public GatePolicy of(GateRequest request) {
     Rule rule = rule(request);
     List<String> groups = new ArrayList<>();
-    for (String approver : rule.approvers()) {
+    for (String approver :
+        rule.approvers().stream().map(it -> meant(it, request)).distinct().toList()) {
       if (!approver.equals(OWNER) || !request.target().owner().isEmpty()) {
         groups.add(group(approver, request));
       }
@@ -56,7 +58,7 @@ public final class GatePolicies {
     }
     int narrowed = 0;
     for (String asked : request.runbookApprovers()) {
-      String group = group(asked, request);
+      String group = group(meant(asked, request), request);
       if (rule.each() && groups.contains(group)) {
         continue;
       }
@@ -99,6 +101,7 @@ public final class GatePolicies {
   private Rule rule(GateRequest request) {
     return configuration.policy().gates().stream()
         .filter(rule -> fits(rule.risks(), request.risk().word()))
+        .filter(rule -> fits(rule.severities(), request.severity().orElse("")))
         .filter(rule -> fits(rule.environments(), request.target().environment()))
         .findFirst()
         .orElseThrow(
@@ -109,9 +112,19 @@ public final class GatePolicies {
     return words.isEmpty() || words.contains(word);
   }
 
+  /** Outside incidents the owner stands in the commander's place. */
+  private String meant(String approver, GateRequest request) {
+    return isCommander(approver) && request.severity().isEmpty() ? OWNER : approver;
+  }
+
+  private boolean isCommander(String group) {
+    return group.equals(IncidentView.COMMANDER)
+        && !configuration.people().groups().containsKey(group);
+  }
+
   private String group(String approver, GateRequest request) {
     String name = approver.equals(OWNER) ? request.target().owner() : approver;
-    if (!configuration.people().groups().containsKey(name)) {
+    if (!configuration.people().groups().containsKey(name) && !isCommander(name)) {
       throw nobody(
           request,
           name.isEmpty()
@@ -139,6 +152,9 @@ public final class GatePolicies {
             .flatMap(List::stream)
             .distinct()
             .count();
+    if (approvals.stream().flatMap(List::stream).anyMatch(this::isCommander)) {
+      people++;
+    }
     if (people < approvals.size()) {
       throw nobody(
           request,

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +135,33 @@ class GatePoliciesTest {
         .containsExactly(List.of("@sre"));
     assertThat(policies.of(request(Risk.IRREVERSIBLE, "production", "@sre")).approvals())
         .hasSize(2);
+  }
+
+  @Test
+  void aRuleMayBeForASeverityAndTheCommanderIsTheOwnerOutsideIncidents() throws IOException {
+    var policies =
+        policies(
+            """
+        policy:
+          gates:
+            - { severities: [SEV1], approvers: ["@commander", "@dba"], each: true }
+            - { approvers: ["@commander"] }
+        """);
+    GateRequest outside = request(Risk.DISRUPTIVE, "production", "@sre");
+    assertThat(policies.of(outside).approvals()).containsExactly(List.of("@sre"));
+    assertThat(policies.of(at("SEV2", outside)).approvals()).containsExactly(List.of("@commander"));
+    assertThat(policies.of(at("SEV1", outside)).approvals())
+        .containsExactly(List.of("@commander"), List.of("@dba"));
+  }
+
+  private static GateRequest at(String severity, GateRequest it) {
+    return new GateRequest(
+        it.runbook(),
+        it.gate(),
+        it.risk(),
+        it.target(),
+        it.runbookApprovers(),
+        Optional.of(severity));
   }
 
   private GatePolicies policies(String policy) throws IOException {

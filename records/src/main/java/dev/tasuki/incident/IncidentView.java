@@ -69,6 +69,8 @@ public record IncidentView(
   /** Those without which no report is signed. */
   public static final List<String> NEEDED_FIELDS = List.of("occurred", "cause", "scope");
 
+  private static final int BRIEF_RUNS = 20;
+
   public IncidentView {
     calls = List.copyOf(calls);
     links = Collections.unmodifiableSortedMap(new TreeMap<>(links));
@@ -208,7 +210,8 @@ public record IncidentView(
                         it.added(),
                         it.done().filter(_ -> !later(last, IncidentEntry.Kind.TODO_DONE, it))))
             .toList();
-    return with(runs, then, last, log.stream().filter(it -> it.number() <= last).toList());
+    return with(
+        runs, then, obstacles, last, log.stream().filter(it -> it.number() <= last).toList());
   }
 
   private boolean later(int last, IncidentEntry.Kind kind, Prevention todo) {
@@ -217,17 +220,38 @@ public record IncidentView(
         .anyMatch(it -> it.number() > last && it.kind() == kind && it.subject().equals(number));
   }
 
-  /** For a card: the last entries of the log, and the runs without what they did. */
-  public IncidentView brief(int entries) {
+  /** Without these runs and what the log says of them; what they leave open loses its words. */
+  public IncidentView without(List<String> hidden) {
     return with(
-        runs.stream().map(IncidentRun::brief).toList(),
+        runs.stream().filter(run -> !hidden.contains(run.id())).toList(),
         prevention,
+        obstacles.stream()
+            .map(it -> hidden.contains(it.run()) ? new Obstacle("-", it.cause(), "-", "") : it)
+            .toList(),
+        revision,
+        log.stream().filter(it -> !hidden.contains(it.subject())).toList());
+  }
+
+  /** For a card: the last entries of the log, and the open and last runs without what they did. */
+  public IncidentView brief(int entries) {
+    List<IncidentRun> last = runs.subList(Math.max(0, runs.size() - BRIEF_RUNS), runs.size());
+    return with(
+        runs.stream()
+            .filter(run -> run.open() || last.contains(run))
+            .map(IncidentRun::brief)
+            .toList(),
+        prevention,
+        obstacles,
         revision,
         log.subList(Math.max(0, log.size() - entries), log.size()));
   }
 
   private IncidentView with(
-      List<IncidentRun> runs, List<Prevention> prevention, int revision, List<IncidentEntry> log) {
+      List<IncidentRun> runs,
+      List<Prevention> prevention,
+      List<Obstacle> obstacles,
+      int revision,
+      List<IncidentEntry> log) {
     return new IncidentView(
         id,
         opening,

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.definition.Gate;
+import dev.tasuki.incident.IncidentView;
 import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.RunbookError;
@@ -86,6 +87,7 @@ final class GatesPassable implements Rule {
 
   private Optional<TasukiConfiguration.Rule> rule(Risk risk, String environment) {
     return configuration.policy().gates().stream()
+        .filter(rule -> rule.severities().isEmpty())
         .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk.word()))
         .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
         .findFirst();
@@ -152,7 +154,7 @@ final class GatesPassable implements Rule {
   }
 
   private List<String> members(String group, Somewhere target) {
-    String name = group.equals(OWNER) ? target.owner() : group;
+    String name = meansOwner(group) ? target.owner() : group;
     return Optional.ofNullable(configuration.people().groups().get(name))
         .map(Group::members)
         .orElse(List.of());
@@ -161,7 +163,7 @@ final class GatesPassable implements Rule {
   private void groups(Subject subject, PlacedStep node, Gate gate) {
     for (int i = 0; i < gate.approvers().size(); i++) {
       String group = gate.approvers().get(i);
-      if (!group.equals(OWNER)
+      if (!meansOwner(group)
           && Optional.ofNullable(configuration.people().groups().get(group))
               .filter(found -> !found.members().isEmpty())
               .isEmpty()) {
@@ -174,5 +176,12 @@ final class GatesPassable implements Rule {
             "groups");
       }
     }
+  }
+
+  /** Gates are checked as they are outside incidents. */
+  private boolean meansOwner(String group) {
+    return group.equals(OWNER)
+        || (group.equals(IncidentView.COMMANDER)
+            && !configuration.people().groups().containsKey(group));
   }
 }

@@ -22,6 +22,7 @@ import dev.tasuki.starter.run.PlannedGates;
 import dev.tasuki.starter.run.RunIndex;
 import dev.tasuki.starter.run.RunLinks;
 import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.starter.run.RunOccasions;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.SearchableNamespace;
@@ -89,6 +90,7 @@ final class StarterBeans {
       TemporalRuns temporal,
       SearchableNamespace namespace,
       RunIndex index,
+      RunOccasions occasions,
       Signer signer,
       Allowances allowances,
       Audit audit,
@@ -101,6 +103,7 @@ final class StarterBeans {
         namespace,
         index,
         new RunLinks(configuration),
+        occasions,
         signer,
         allowances,
         audit,
@@ -111,8 +114,13 @@ final class StarterBeans {
 
   @Singleton
   Decisions decisions(
-      TemporalRuns temporal, Signer signer, Allowances allowances, Audit audit, Clock clock) {
-    return new Decisions(temporal, signer, allowances, audit, clock);
+      TemporalRuns temporal,
+      RunOccasions occasions,
+      Signer signer,
+      Allowances allowances,
+      Audit audit,
+      Clock clock) {
+    return new Decisions(temporal, occasions, signer, allowances, audit, clock);
   }
 
   @Singleton

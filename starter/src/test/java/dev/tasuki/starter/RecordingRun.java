@@ -63,6 +63,9 @@ public final class RecordingRun implements DynamicWorkflow {
     public Answer decide(Signed<DecisionRecord> decision) {
       DecisionRecord body = decision.body();
       now = body.person().name() + " " + body.verdict() + " " + body.clickId();
+      if (body.person().groups().contains("@commander")) {
+        now += " as commander";
+      }
       // The update's own id proves that the click became it.
       return new Answer(true, Workflow.getCurrentUpdateInfo().orElseThrow().getUpdateId());
     }

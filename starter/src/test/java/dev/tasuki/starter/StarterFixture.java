@@ -14,6 +14,7 @@ import dev.tasuki.configuration.SecretReference;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.coordination.LedIncident;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.json.Json;
 import dev.tasuki.memory.MemoryWorkflow;
@@ -110,6 +111,7 @@ final class StarterFixture implements AutoCloseable {
     worker.registerWorkflowImplementationTypes(RecordingRun.class, NoticeMemory.class);
     SwitchesOfNamespace.register(worker, KEYS.verifier(), Locale.ENGLISH);
     BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
+    LedIncident.register(worker, KEYS.verifier(), LedIncident.LONGEST_HISTORY);
     if (working) {
       workers.start();
     }

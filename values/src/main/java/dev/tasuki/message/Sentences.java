@@ -50,6 +50,7 @@ public final class Sentences {
                 "hands",
                 "progress",
                 "switches",
+                "coordination",
                 "sandbox",
                 "histories",
                 "awsactions",

@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.activity.StoreEvidence;
+import dev.tasuki.attempt.IncidentAccess;
 import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.aws.AccountAccess;
 import dev.tasuki.aws.AwsFailures;
@@ -56,6 +57,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 
 /** Everything that acts, with one client for each cluster and account. */
 @Factory
@@ -87,6 +89,12 @@ final class HandsFactory {
   @Bean(preDestroy = "close")
   Journal journal(TasukiConfiguration configuration, Secrets secrets) {
     return Journals.open("worker", configuration, secrets, InstantSource.system());
+  }
+
+  @Singleton
+  IncidentAccess incidents(TasukiConfiguration configuration, WorkflowClient client) {
+    return new IncidentsOfRuns(
+        client, configuration, InstantSource.system(), ForkJoinPool.commonPool());
   }
 
   @Singleton

@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.breaker.BreakersOfTarget;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.coordination.LedIncident;
 import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.FairLock;
@@ -70,8 +71,10 @@ final class TemporalWorkers {
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(LastNews.class, ChoicesOfCluster.class);
         FairLock.register(worker, configuration.language());
+        LedIncident.register(worker, verifier, LedIncident.LONGEST_HISTORY);
         worker.registerWorkflowImplementationTypes(NoticeMemory.class, TargetCountOfRun.class);
-        worker.registerActivitiesImplementations(new WatchOfLock(client), new RunChains(client));
+        worker.registerActivitiesImplementations(
+            new WatchOfLock(client), new RunChains(client), new ChoresOfIncidents(client, journal));
       }
     }
     return factory;

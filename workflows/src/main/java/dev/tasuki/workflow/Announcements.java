@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Announced;
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.coordination.IncidentWorkflow;
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.record.Occasion;
 import dev.tasuki.run.ChatNotes;
@@ -146,6 +147,7 @@ final class Announcements {
             LastNewsWorkflow.TYPE,
             ChildWorkflowOptions.newBuilder()
                 .setWorkflowId(LastNewsWorkflow.idOf(reference.firstRunId()))
+                .setMemo(IncidentWorkflow.memoOf(occasion.flatMap(Occasion::restrictedTo)))
                 .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
                 .build());
     var _ = child.executeAsync(Void.class, announcement(view.get())).exceptionally(_ -> null);

@@ -59,7 +59,14 @@ public final class RunAttributes {
     set(attributes, MODE, start.mode().word());
     set(attributes, RUN_STATE, RunState.RUNNING.word());
     set(attributes, SEVERITY, severity);
-    set(attributes, INCIDENT_ID, start.occasion().map(Occasion::incident).orElse(""));
+    set(
+        attributes,
+        INCIDENT_ID,
+        start
+            .occasion()
+            .filter(it -> it.restrictedTo().isEmpty())
+            .map(Occasion::incident)
+            .orElse(""));
     set(attributes, REQUESTER, start.requester().name());
     set(attributes, ENVIRONMENT, target.environment());
     return attributes.build();

@@ -1,6 +1,8 @@
 package dev.tasuki.workflow;
 
+import dev.tasuki.coordination.IncidentWorkflow;
 import dev.tasuki.json.Json;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.record.StartRecord;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +43,12 @@ public final class RunMemo {
   /** When that alert began, ISO 8601. */
   public static final String ALERT_SINCE = "alertSince";
 
+  /** The incident that the run tells how it goes. */
+  public static final String INCIDENT = "incident";
+
+  /** The only group that may know of the run. */
+  public static final String RESTRICTED = IncidentWorkflow.RESTRICTED;
+
   private RunMemo() {}
 
   public static Map<String, Object> of(StartRecord start) {
@@ -51,6 +59,11 @@ public final class RunMemo {
     memo.put(MODE, start.mode().word());
     memo.put(REQUESTER, start.requester().name());
     memo.put(ENVIRONMENT, start.target().environment());
+    start
+        .occasion()
+        .filter(it -> it.severity().isPresent())
+        .ifPresent(it -> memo.put(INCIDENT, it.incident()));
+    memo.putAll(IncidentWorkflow.memoOf(start.occasion().flatMap(Occasion::restrictedTo)));
     start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
     start
         .alert()

@@ -58,8 +58,10 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
     add(tags, "category", runbook.category());
     add(tags, "account", target.account());
     add(tags, "severity", severity);
+    // Whoever lists workflows reads search attributes.
     start
         .occasion()
+        .filter(occasion -> occasion.restrictedTo().isEmpty())
         .ifPresent(
             occasion -> {
               add(tags, "incident", occasion.incident());

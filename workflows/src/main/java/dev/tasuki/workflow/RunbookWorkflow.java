@@ -243,6 +243,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       Workflow.setCurrentDetails(details);
     }
     fine.announcements().changed();
+    state.tellIncident(excerpt.view(), fine.interpreter()::view);
   }
 
   private void obey(RunOrder order) {

@@ -1,18 +1,22 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
 import io.temporal.workflow.Workflow;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Keeps up to date what Temporal says of a run's state to who does not ask the run itself. */
 final class ShownState {
   private final Optional<RunTags> tags;
+  private final IncidentNews incident;
   private String shown;
 
   ShownState(RunInput input) {
     tags = input.tags();
+    incident = new IncidentNews(input.start().body().occasion());
     shown = said(input);
   }
 
@@ -38,5 +42,9 @@ final class ShownState {
     } else {
       Workflow.upsertMemo(Collections.singletonMap(RunMemo.STATE, state.word()));
     }
+  }
+
+  void tellIncident(RunView excerpt, Supplier<RunView> whole) {
+    incident.tell(excerpt, whole);
   }
 }

@@ -20,7 +20,8 @@ final class DeterminismTest {
   private static final JavaClasses OURS =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("dev.tasuki.interpreter", "dev.tasuki.workflow");
+          .importPackages(
+              "dev.tasuki.interpreter", "dev.tasuki.workflow", "dev.tasuki.coordination");
 
   @Test
   void nothingAsksAClockOrForRandomness() {
@@ -77,7 +78,7 @@ final class DeterminismTest {
   void theMachineKnowsNothingOfTemporal() {
     noClasses()
         .that()
-        .resideInAPackage("dev.tasuki.interpreter..")
+        .resideInAnyPackage("dev.tasuki.interpreter..", "dev.tasuki.coordination.state")
         .should()
         .dependOnClassesThat(resideInAnyPackage("io.temporal..", "dev.tasuki.workflow.."))
         .check(OURS);

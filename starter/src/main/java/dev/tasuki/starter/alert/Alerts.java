@@ -151,7 +151,8 @@ final class Alerts {
 
   private void begin(WantedRun wanted, AlertOutcomes outcomes) {
     try {
-      StartAnswer answer = runs.start(wanted.start());
+      StartAnswer answer =
+          runs.startForAlert(wanted.start(), wanted.alert().labels().getOrDefault("service", ""));
       outcomes.run(wanted, answer.id(), answer.joined());
       existing.started(wanted);
     } catch (RunbookException e) {

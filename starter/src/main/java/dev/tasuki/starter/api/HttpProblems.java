@@ -48,7 +48,9 @@ final class HttpProblems {
   }
 
   static HttpStatus status(RunbookError error) {
-    if (error == RunbookError.RUNBOOK_UNKNOWN || error == RunbookError.RUN_UNKNOWN) {
+    if (error == RunbookError.RUNBOOK_UNKNOWN
+        || error == RunbookError.RUN_UNKNOWN
+        || error == RunbookError.INCIDENT_UNKNOWN) {
       return HttpStatus.NOT_FOUND;
     }
     if (error == RunbookError.PARAMETER_INVALID || error == RunbookError.REASON_MISSING) {

@@ -125,17 +125,17 @@ final class RequestBodies {
         fields.required("name"),
         fields.texts("targets"),
         fields.texts("environments"),
-        fields.text("until").map(RequestBodies::moment),
+        fields.text("until").map(text -> moment("until", text)),
         fields.texts("approvers"),
         fields.text("reason").orElse(""),
         fields.clickId());
   }
 
-  private static Instant moment(String text) {
+  static Instant moment(String name, String text) {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      throw Fields.wrong("until", text, "a moment with its zone, such as 2026-11-22T09:00:00Z");
+      throw Fields.wrong(name, text, "a moment with its zone, such as 2026-11-22T09:00:00Z");
     }
   }
 
@@ -157,11 +157,10 @@ final class RequestBodies {
         fields.text("proof").orElse(""));
   }
 
-  private record Fields(ObjectNode node) {
+  record Fields(ObjectNode node) {
     /** The body may have only fields that the request has. */
     static Fields of(byte[] body, Class<? extends Record> request) {
-      List<String> known =
-          Arrays.stream(request.getRecordComponents()).map(RecordComponent::getName).toList();
+      List<String> known = names(request);
       JsonNode root;
       try {
         root = Json.mapper().readTree(BodyLimit.check(body));
@@ -174,6 +173,11 @@ final class RequestBodies {
         throw new RunbookException(
             RunbookError.USAGE_WRONG, "the body is no JSON object; expected one with " + known);
       }
+      return of(object, request);
+    }
+
+    static Fields of(ObjectNode object, Class<? extends Record> request) {
+      List<String> known = names(request);
       for (Map.Entry<String, JsonNode> field : object.properties()) {
         if (!known.contains(field.getKey())) {
           throw new RunbookException(
@@ -188,12 +192,15 @@ final class RequestBodies {
     }
 
     String required(String name) {
-      return text(name)
-          .filter(text -> !text.isBlank())
-          .orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.USAGE_WRONG, "the body has no \"" + name + "\""));
+      return text(name).filter(text -> !text.isBlank()).orElseThrow(() -> missing(name));
+    }
+
+    static RunbookException missing(String name) {
+      return new RunbookException(RunbookError.USAGE_WRONG, "the body has no \"" + name + "\"");
+    }
+
+    private static List<String> names(Class<? extends Record> request) {
+      return Arrays.stream(request.getRecordComponents()).map(RecordComponent::getName).toList();
     }
 
     /** A new one where the caller sent none. */

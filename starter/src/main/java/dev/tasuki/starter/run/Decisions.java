@@ -46,14 +46,21 @@ public final class Decisions {
   private static final int CONFIRMATION = 255;
 
   private final TemporalRuns temporal;
+  private final RunOccasions occasions;
   private final Signer signer;
   private final Allowances allowances;
   private final Audit audit;
   private final Clock clock;
 
   public Decisions(
-      TemporalRuns temporal, Signer signer, Allowances allowances, Audit audit, Clock clock) {
+      TemporalRuns temporal,
+      RunOccasions occasions,
+      Signer signer,
+      Allowances allowances,
+      Audit audit,
+      Clock clock) {
     this.temporal = temporal;
+    this.occasions = occasions;
     this.signer = signer;
     this.allowances = allowances;
     this.audit = audit;
@@ -90,7 +97,7 @@ public final class Decisions {
             RunbookError.USAGE_WRONG,
             "\"" + request.wayOn().word() + "\" needs the step that is held; name it as step");
       }
-      String firstRunId = allowed(person, Verb.COMMAND, run);
+      String firstRunId = allowed(person, Verb.COMMAND, run).firstRunId();
       CommandRecord record =
           new CommandRecord(
               run,
@@ -121,7 +128,7 @@ public final class Decisions {
   public Answer answer(Person person, String run, AnswerRequest request) {
     try {
       checkClick(request.clickId());
-      String firstRunId = allowed(person, Verb.COMMAND, run);
+      String firstRunId = allowed(person, Verb.COMMAND, run).firstRunId();
       AnswerRecord record =
           new AnswerRecord(
               run,
@@ -181,16 +188,16 @@ public final class Decisions {
 
   private Answer send(Person person, String run, DecisionRequest request) {
     checkClick(request.clickId());
-    String firstRunId = allowed(person, Verb.DECIDE, run);
+    TemporalRuns.Known known = allowed(person, Verb.DECIDE, run);
     String digest = wholeDigest(person, run, request);
     DecisionRecord record =
         new DecisionRecord(
             run,
-            firstRunId,
+            known.firstRunId(),
             request.gate(),
             request.revision(),
             digest,
-            person,
+            occasions.deciding(person, known.incident()),
             request.verdict(),
             reason(request.reason()),
             request.clickId(),
@@ -213,11 +220,10 @@ public final class Decisions {
     }
   }
 
-  /** The run id of the first execution of the run that the person may do this with. */
-  private String allowed(Person person, Verb verb, String run) {
-    TemporalRuns.Known known = temporal.known(run);
+  private TemporalRuns.Known allowed(Person person, Verb verb, String run) {
+    TemporalRuns.Known known = temporal.known(person, run);
     allowances.check(person, verb, known.runbook(), known.environment());
-    return known.firstRunId();
+    return known;
   }
 
   private String wholeDigest(Person person, String run, DecisionRequest request) {
@@ -290,7 +296,12 @@ public final class Decisions {
     return text.strip();
   }
 
-  static void checkClick(String clickId) {
+  /**
+   * Checks the id by which something that is sent twice counts once.
+   *
+   * @throws RunbookException {@code USAGE_WRONG}
+   */
+  public static void checkClick(String clickId) {
     if (!CLICK.matcher(clickId).matches()) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG,

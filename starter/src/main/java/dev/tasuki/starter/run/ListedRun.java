@@ -2,6 +2,7 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.api.RunSummary;
 import dev.tasuki.json.Json;
+import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -43,11 +44,26 @@ record ListedRun(WorkflowExecutionMetadata run) {
   }
 
   boolean visibleTo(Person person, Allowances allowances) {
-    return allowances.mayView(
-        person,
-        run.getWorkflowType(),
-        target(),
-        environment().orElseGet(Target.none()::environment));
+    return knownTo(person)
+        && allowances.mayView(
+            person,
+            run.getWorkflowType(),
+            target(),
+            environment().orElseGet(Target.none()::environment));
+  }
+
+  String restrictedTo() {
+    return IncidentClient.restrictedTo(run);
+  }
+
+  /** False for a restricted run and a person outside its group. */
+  boolean knownTo(Person person) {
+    String only = restrictedTo();
+    return only.isEmpty() || person.groups().contains(only);
+  }
+
+  Optional<String> incident() {
+    return memo(RunMemo.INCIDENT);
   }
 
   String target() {
@@ -120,10 +136,10 @@ record ListedRun(WorkflowExecutionMetadata run) {
     return Optional.of(people ? RunSummary.WaitsFor.PEOPLE : RunSummary.WaitsFor.OTHER);
   }
 
-  /** As one that waits or is held, with what people have to do. */
+  /** As one that waits or is held, with what people have to do. Metrics name no restricted one. */
   WaitingRun asWaiting() {
     return new WaitingRun(
-        run.getWorkflowType(),
+        restrictedTo().isEmpty() ? run.getWorkflowType() : "other",
         target(),
         state().equals(RunState.HELD.word()),
         started(),

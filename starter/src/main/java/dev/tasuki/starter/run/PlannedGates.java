@@ -43,6 +43,16 @@ public final class PlannedGates {
    */
   public List<Question> of(
       PinnedRunbook runbook, Target place, String requester, Function<Template, String> shown) {
+    return of(runbook, place, requester, Optional.empty(), shown);
+  }
+
+  /** The same in an incident of this severity. */
+  List<Question> of(
+      PinnedRunbook runbook,
+      Target place,
+      String requester,
+      Optional<String> severity,
+      Function<Template, String> shown) {
     List<Question> questions = new ArrayList<>();
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
@@ -56,6 +66,7 @@ public final class PlannedGates {
                           runbook,
                           place,
                           requester,
+                          severity,
                           shown,
                           placed,
                           gate,
@@ -86,6 +97,7 @@ public final class PlannedGates {
       PinnedRunbook runbook,
       Target place,
       String requester,
+      Optional<String> severity,
       Function<Template, String> shown,
       PlacedStep placed,
       Gate gate,
@@ -109,7 +121,8 @@ public final class PlannedGates {
                   placed.step().name(),
                   risk,
                   target.get(),
-                  gate.approvers()));
+                  gate.approvers(),
+                  severity));
       return new Question(
           placed.step().name(),
           shown.apply(gate.ask()),
@@ -151,7 +164,7 @@ public final class PlannedGates {
     return policy.approvals().stream()
         .flatMap(List::stream)
         .distinct()
-        .map(group -> configuration.people().groups().get(group))
+        .flatMap(group -> Stream.ofNullable(configuration.people().groups().get(group)))
         .map(group -> configuration.people().listedIn(group, Instant.now()))
         .flatMap(List::stream)
         .filter(member -> !member.equals(requester))

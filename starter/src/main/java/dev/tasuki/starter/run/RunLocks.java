@@ -142,6 +142,9 @@ public final class RunLocks {
                               + "\"; tasuki locks lists those that some run has"));
       String run = holder.run().workflowId();
       TemporalRuns.Known known = temporal.known(run);
+      if (known.hiddenFrom(person)) {
+        throw kept("a run that you may not view has it");
+      }
       allowances.check(person, Verb.COMMAND, known.runbook(), known.environment());
       if (state.queue().isEmpty()) {
         throw kept("nobody waits for it; it stays with " + run);

@@ -1,6 +1,8 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.breaker.BreakerWorkflow;
+import dev.tasuki.coordination.IncidentRegister;
+import dev.tasuki.coordination.IncidentWorkflow;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.memory.MemoryWorkflow;
 import dev.tasuki.review.ReviewWorkflow;
@@ -37,6 +39,8 @@ record RunQuery(NamespaceAttributes found, String text) {
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,
                 MemoryWorkflow.TYPE,
+                IncidentWorkflow.TYPE,
+                IncidentRegister.TYPE,
                 TargetCountWorkflow.TYPE)
             .collect(Collectors.joining("', '", "('", "')"));
     return new RunQuery(

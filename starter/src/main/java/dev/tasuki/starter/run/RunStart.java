@@ -38,6 +38,11 @@ public record RunStart(
     return RunIds.of(runbook.definition().id(), target.name(), cause);
   }
 
+  RunStart on(Optional<Occasion> other) {
+    return new RunStart(
+        runbook, target, parameters, requester, mode, reason, alert, cause, severity, other);
+  }
+
   /** Whether chat hears nothing of it: the nightly runs have one message for all of them. */
   boolean quiet() {
     return requester.name().equals(ReadinessSettings.REQUESTER);

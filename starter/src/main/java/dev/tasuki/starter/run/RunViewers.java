@@ -3,6 +3,7 @@ package dev.tasuki.starter.run;
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.LockSummary.Standing;
 import dev.tasuki.api.SwitchesAnswer;
+import dev.tasuki.coordination.IncidentRegister;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -39,7 +40,7 @@ public final class RunViewers {
    * @throws RunbookException {@code NOT_ALLOWED}, {@code RUN_UNKNOWN}
    */
   public void check(Person person, String run) {
-    TemporalRuns.Known known = temporal.known(run);
+    TemporalRuns.Known known = temporal.known(person, run);
     try {
       allowances.checkView(person, known.runbook(), known.target(), known.environment());
     } catch (RunbookException e) {
@@ -49,9 +50,9 @@ public final class RunViewers {
   }
 
   boolean mayView(Person person, String run) {
-    // Only a rule without runbooks and environments fits these, or no rule at all.
-    if (allowances.mayView(person, "", "", "")) {
-      return true;
+    // Its history has the openings of restricted incidents.
+    if (run.equals(IncidentRegister.ID)) {
+      return false;
     }
     try {
       return new ListedRun(temporal.describe(run)).visibleTo(person, allowances);
@@ -61,7 +62,9 @@ public final class RunViewers {
       }
       // Temporal has forgotten it. The id of a child run does not say its runbook.
       String[] parts = run.split(":", -1);
-      return parts.length == 3 && mayView(person, parts[0], parts[1]);
+      // Only a rule without runbooks and environments fits the empty names, or no rule at all.
+      return allowances.mayView(person, "", "", "")
+          || (parts.length == 3 && mayView(person, parts[0], parts[1]));
     }
   }
 

@@ -7,6 +7,7 @@ import dev.tasuki.api.StartAnswer;
 import dev.tasuki.api.StartRequest;
 import dev.tasuki.configuration.Verb;
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.incident.IncidentView;
 import dev.tasuki.library.BundleOrigin;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.policy.Allowances;
@@ -42,7 +43,6 @@ import java.util.function.Predicate;
 /** Starts, finds, lists and shows runs. */
 public final class Runs {
   private static final int REASON = 1_000;
-  private static final int INCIDENT = 100;
 
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
@@ -51,6 +51,7 @@ public final class Runs {
   private final SearchableNamespace namespace;
   private final RunIndex index;
   private final RunLinks links;
+  private final RunOccasions occasions;
   private final Signer signer;
   private final Allowances allowances;
   private final Audit audit;
@@ -68,6 +69,7 @@ public final class Runs {
       SearchableNamespace namespace,
       RunIndex index,
       RunLinks links,
+      RunOccasions occasions,
       Signer signer,
       Allowances allowances,
       Audit audit,
@@ -81,6 +83,7 @@ public final class Runs {
     this.namespace = namespace;
     this.index = index;
     this.links = links;
+    this.occasions = occasions;
     this.signer = signer;
     this.allowances = allowances;
     this.audit = audit;
@@ -124,7 +127,13 @@ public final class Runs {
         start.runbook().pin(),
         start.target(),
         start.runbook().parameters(start.parameters()),
-        (runbook, shown) -> gates.of(runbook, start.target(), person.name(), shown),
+        (runbook, shown) ->
+            gates.of(
+                runbook,
+                start.target(),
+                person.name(),
+                start.occasion().flatMap(Occasion::severity),
+                shown),
         index.openBeside("", start.target().name(), visibleTo(person)));
   }
 
@@ -166,6 +175,14 @@ public final class Runs {
                   new RunInput(signed, pinned, announce && !start.quiet(), tags));
             });
     return new StartAnswer(record.workflowId(), !started, links.of(record.workflowId()), List.of());
+  }
+
+  /** As {@link #start(RunStart)}; the run joins the open incident of its target and service. */
+  public StartAnswer startForAlert(RunStart start, String service) {
+    return start(
+        start.occasion().isPresent()
+            ? start
+            : start.on(occasions.ofAlert(start.target(), service)));
   }
 
   /**
@@ -227,9 +244,15 @@ public final class Runs {
           e);
     }
     allowances.checkView(person, view.runbook(), view.target());
+    boolean commanderAsked =
+        view.questions().stream()
+            .flatMap(question -> question.approvals().stream())
+            .anyMatch(groups -> groups.contains(IncidentView.COMMANDER));
+    Person deciding =
+        commanderAsked ? occasions.deciding(person, temporal.known(id).incident()) : person;
     List<String> yours =
         view.questions().stream()
-            .filter(question -> mayAnswer(person, view, question))
+            .filter(question -> mayAnswer(deciding, view, question))
             .map(RunView.Question::gate)
             .toList();
     boolean delivered =
@@ -297,8 +320,7 @@ public final class Runs {
         Optional.empty(),
         List.of("person", person.name(), cause, runbook.definition().id(), target.name()),
         "",
-        Occasion.of(
-            Bounded.line(request.incident().orElse(""), INCIDENT), request.drill().orElse(false)));
+        occasions.of(person, request, target));
   }
 
   private static void checkShown(StartableRunbook runbook, String shown) {

@@ -149,7 +149,7 @@ public final class Switching {
   }
 
   private void checkRun(Person person, String run, boolean pause) {
-    TemporalRuns.Known known = temporal.known(run);
+    TemporalRuns.Known known = temporal.known(person, run);
     boolean reads =
         known.mode().filter(mode -> !mode.equals(Mode.EXECUTE.word())).flatMap(Verb::of).stream()
             .anyMatch(verb -> allowances.may(person, verb, known.runbook(), known.environment()));

@@ -6,6 +6,7 @@ import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import dev.tasuki.review.ReviewWorkflow;
 import dev.tasuki.run.ReviewView;
@@ -108,6 +109,7 @@ public final class TemporalRuns {
    * @param environment {@code production} where nothing says another
    * @param mode absent where nothing says one
    * @param open whether it goes on
+   * @param restrictedTo the only group that may know of it; empty for everybody
    */
   record Known(
       String firstRunId,
@@ -115,7 +117,22 @@ public final class TemporalRuns {
       String target,
       String environment,
       Optional<String> mode,
-      boolean open) {}
+      boolean open,
+      String restrictedTo,
+      Optional<String> incident) {
+    boolean hiddenFrom(Person person) {
+      return !restrictedTo.isEmpty() && !person.groups().contains(restrictedTo);
+    }
+  }
+
+  /** A restricted run is unknown to a person outside its group. */
+  Known known(Person person, String id) {
+    Known known = known(id);
+    if (known.hiddenFrom(person)) {
+      throw TemporalFailures.unknownRun(id);
+    }
+    return known;
+  }
 
   Known known(String id) {
     WorkflowExecutionDescription found = describe(id);
@@ -128,7 +145,9 @@ public final class TemporalRuns {
         listed.target(),
         listed.environment().orElseGet(() -> Target.none().environment()),
         listed.mode(),
-        found.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+        found.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,
+        listed.restrictedTo(),
+        listed.incident());
   }
 
   /** Reads what was written for this run. */

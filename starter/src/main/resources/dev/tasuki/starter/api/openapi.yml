@@ -186,6 +186,65 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incidents:
+    get:
+      operationId: listIncidents
+      summary: The incidents that the caller may know of, the newest first
+      parameters:
+        - { name: all, in: query, schema: { type: boolean, default: false }, description: Also those closed within 400 days. }
+      responses:
+        "200":
+          description: The incidents, each with its log
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/Incident" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: openIncident
+      summary: Opens an incident, which the caller then commands
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/OpenIncidentRequest" }
+      responses:
+        "200":
+          description: The incident that this click has opened
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Incident" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incidents/{id}:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string }, description: "Such as INC-2026-0142, or 142." }
+    get:
+      operationId: getIncident
+      summary: One incident; a restricted one is unknown outside its group
+      responses:
+        "200":
+          description: The incident
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Incident" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incidents/{id}/commands:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string }, description: "Such as INC-2026-0142, or 142." }
+    post:
+      operationId: commandIncident
+      summary: Says something to an incident
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/IncidentRequest" }
+      responses:
+        "200":
+          description: It counts, or had been counted
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Answer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/schedules:
     get:
       operationId: listSchedules
@@ -756,6 +815,188 @@ components:
         at: { type: string, format: date-time }
         ended: { type: boolean }
         links: { $ref: "#/components/schemas/Links" }
+    IncidentSeverity: { type: string, enum: [SEV1, SEV2, SEV3, SEV4] }
+    IncidentPhase: { type: string, enum: [investigating, identified, mitigating, monitoring, resolved, closed] }
+    OpenIncidentRequest:
+      type: object
+      additionalProperties: false
+      required: [opening]
+      properties:
+        opening: { $ref: "#/components/schemas/IncidentOpening" }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    IncidentOpening:
+      type: object
+      additionalProperties: false
+      required: [title, severity]
+      properties:
+        title: { type: string, maxLength: 300 }
+        service: { type: string }
+        targets: { type: array, items: { type: string } }
+        severity: { $ref: "#/components/schemas/IncidentSeverity" }
+        why: { type: string }
+        security: { type: boolean, description: "Calls the CSIRT as well." }
+        restrictedTo: { type: string, description: "The only group that sees it." }
+        drill: { type: boolean }
+        detected: { type: string, format: date-time }
+    IncidentRequest:
+      type: object
+      additionalProperties: false
+      required: [command]
+      properties:
+        command: { $ref: "#/components/schemas/IncidentCommand" }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    IncidentCommand:
+      type: object
+      additionalProperties: false
+      required: [type]
+      description: Each field names the types that take it; no other type does.
+      properties:
+        type:
+          type: string
+          enum: [acknowledge, news, severity, phase, hand-over, take, deputy, call, fact, attach, link, join,
+            todo, todo-ticket, todo-done, field, aware, reported, waive, settle, close, sign]
+        text: { type: string, description: "news, phase, take, call, fact, todo-done, field, aware" }
+        outside: { type: boolean, description: "news" }
+        severity: { $ref: "#/components/schemas/IncidentSeverity" }
+        phase: { $ref: "#/components/schemas/IncidentPhase" }
+        reason: { type: string, description: "severity, waive, close" }
+        to: { type: string, description: "hand-over" }
+        situation: { type: string, description: "hand-over" }
+        hypothesis: { type: string, description: "hand-over" }
+        next: { type: string, description: "hand-over" }
+        nextAt: { type: string, format: date-time, description: "hand-over" }
+        person: { type: string, description: "deputy" }
+        who: { type: string, description: "call" }
+        at: { type: string, format: date-time, description: "fact" }
+        title: { type: string, description: "attach" }
+        reference: { type: string, description: "attach" }
+        name: { type: string, description: "link, field" }
+        address: { type: string, description: "link" }
+        run: { type: string, description: "join" }
+        what: { type: string, description: "todo" }
+        owner: { type: string, description: "todo" }
+        due: { type: string, format: date-time, description: "todo" }
+        ticket: { type: string, description: "todo, todo-ticket" }
+        number: { type: integer, description: "todo-ticket, todo-done" }
+        trigger: { type: string, description: "aware" }
+        since: { type: string, format: date-time, description: "aware" }
+        duty: { type: string, description: "reported, waive" }
+        proof: { type: string, description: "reported, settle" }
+        obstacle: { type: string, description: "settle" }
+        revision: { type: integer, description: "sign" }
+    Incident:
+      type: object
+      required: [id, opening, opened, severity, phase, revision]
+      properties:
+        id: { type: string }
+        opening: { $ref: "#/components/schemas/IncidentOpening" }
+        openedBy: { type: string }
+        opened: { type: string, format: date-time }
+        severity: { $ref: "#/components/schemas/IncidentSeverity" }
+        severitySince: { type: string, format: date-time }
+        rule: { type: object, description: "The row of severities in tasuki.yml that holds now." }
+        phase: { $ref: "#/components/schemas/IncidentPhase" }
+        phaseSince: { type: string, format: date-time }
+        commander: { $ref: "#/components/schemas/IncidentSaid" }
+        deputy: { type: string }
+        handOver: { $ref: "#/components/schemas/IncidentOffer" }
+        calls: { type: array, items: { $ref: "#/components/schemas/IncidentCall" } }
+        news: { $ref: "#/components/schemas/IncidentSaid" }
+        newsDue: { type: string, format: date-time }
+        outsideNewsDue: { type: string, format: date-time }
+        channel: { type: string }
+        links: { type: object, additionalProperties: { type: string } }
+        runs: { type: array, items: { $ref: "#/components/schemas/IncidentRun" } }
+        fields: { type: object, additionalProperties: { type: string } }
+        prevention: { type: array, items: { $ref: "#/components/schemas/IncidentTodo" } }
+        duties: { type: array, items: { $ref: "#/components/schemas/IncidentDuty" } }
+        obstacles: { type: array, items: { $ref: "#/components/schemas/IncidentObstacle" } }
+        closed: { $ref: "#/components/schemas/IncidentSaid" }
+        signature: { $ref: "#/components/schemas/IncidentSignature" }
+        revision: { type: integer, description: "Number of the last entry of the log." }
+        log: { type: array, items: { $ref: "#/components/schemas/IncidentEntry" } }
+    IncidentSaid:
+      type: object
+      properties:
+        by: { type: string }
+        at: { type: string, format: date-time }
+        text: { type: string }
+    IncidentOffer:
+      type: object
+      properties:
+        to: { type: array, items: { type: string } }
+        why: { type: string, enum: [offered, silent, too-long] }
+        at: { type: string, format: date-time }
+        situation: { type: string }
+        hypothesis: { type: string }
+        next: { type: string }
+        nextAt: { type: string, format: date-time }
+    IncidentCall:
+      type: object
+      properties:
+        id: { type: string }
+        to: { type: array, items: { type: string } }
+        since: { type: string, format: date-time }
+        round: { type: integer }
+        again: { type: string, format: date-time }
+    IncidentRun:
+      type: object
+      properties:
+        id: { type: string }
+        runbook: { type: string }
+        title: { type: string }
+        target: { type: string }
+        mode: { type: string }
+        requester: { type: string }
+        started: { type: string, format: date-time }
+        ended: { type: string, format: date-time }
+        state: { type: string, description: "That of a run, starting, or gone." }
+        now: { type: string }
+        waits: { type: array, items: { type: object } }
+        changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
+        answers: { type: array, items: { type: object } }
+        evidence: { type: array, items: { type: object } }
+    IncidentTodo:
+      type: object
+      properties:
+        number: { type: integer }
+        what: { type: string }
+        owner: { type: string }
+        due: { type: string, format: date-time }
+        ticket: { type: string }
+        added: { type: string, format: date-time }
+        done: { $ref: "#/components/schemas/IncidentSaid" }
+    IncidentDuty:
+      type: object
+      properties:
+        duty: { type: object, description: "Its name, trigger, recipient, time and owner." }
+        known: { type: string, format: date-time }
+        deadline: { type: string, format: date-time }
+        answered: { $ref: "#/components/schemas/IncidentSaid" }
+        waived: { type: boolean }
+    IncidentObstacle:
+      type: object
+      properties:
+        id: { type: string }
+        cause: { type: string, enum: [run, debt, leftover, duty] }
+        run: { type: string }
+        text: { type: string }
+    IncidentSignature:
+      type: object
+      properties:
+        by: { type: string }
+        at: { type: string, format: date-time }
+        revision: { type: integer }
+        digest: { type: string }
+    IncidentEntry:
+      type: object
+      properties:
+        number: { type: integer }
+        at: { type: string, format: date-time }
+        kind: { type: string }
+        by: { type: string }
+        subject: { type: string }
+        text: { type: string }
     ScheduleSummary:
       type: object
       required: [id, runbook, target, start, cron, zone, state, note, skipped, missed]

@@ -20,6 +20,7 @@ import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.record.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,7 +164,8 @@ final class GateQuestions {
             node.path,
             risk,
             run.target(node),
-            node.gate().orElseThrow().approvers()),
+            node.gate().orElseThrow().approvers(),
+            run.start.body().occasion().flatMap(Occasion::severity)),
         "who may pass the gate of " + run.label(node));
   }
 

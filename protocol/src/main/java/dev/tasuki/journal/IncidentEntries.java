@@ -1,0 +1,50 @@
+package dev.tasuki.journal;
+
+import dev.tasuki.incident.IncidentEntry;
+import dev.tasuki.incident.IncidentWords;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Signed;
+import dev.tasuki.signature.Verifier;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Entries of the journal about incidents. Whoever reads the journal may be outside a restricted
+ * one's group.
+ */
+public final class IncidentEntries {
+  private static final String KIND = "incident";
+
+  private IncidentEntries() {}
+
+  /** An entry of a log; of a restricted incident only its digest, which proves the log later. */
+  public static JournalEntry of(String incident, boolean restricted, IncidentEntry entry) {
+    JournalEntry written =
+        restricted
+            ? withheld(entry.at(), entry)
+            : JournalEntry.of(
+                KIND,
+                entry.at(),
+                entry.by(),
+                incident + " " + IncidentWords.entry(entry, Locale.ENGLISH),
+                Map.of(KIND, incident, "entry", entry));
+    return written.once(incident + " " + Json.digest(entry));
+  }
+
+  /** What a starter has signed for a person, and is about to send. */
+  public static JournalEntry sent(
+      Signed<?> signed, Person person, Instant at, String text, boolean restricted, Verifier keys) {
+    JournalEntry written =
+        restricted
+            ? withheld(at, signed)
+            : JournalEntry.of(
+                "request", at, person.name(), text, SignedEntries.details(signed, keys));
+    return written.once(signed.signature().orElse(""));
+  }
+
+  private static JournalEntry withheld(Instant at, Object what) {
+    return JournalEntry.of(KIND, at, "", "restricted", Map.of("digest", Json.digest(what)));
+  }
+}

@@ -1,0 +1,231 @@
+package dev.tasuki.starter.incident;
+
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.coordination.state.CommandBounds;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentIds;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.ListedIncident;
+import dev.tasuki.journal.IncidentEntries;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.json.Json;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.policy.IncidentNames;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Signed;
+import dev.tasuki.run.RunView;
+import dev.tasuki.signature.Signer;
+import dev.tasuki.signature.Verifier;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.Decisions;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.TemporalIncidents;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Opens, lists and shows incidents, and signs people's commands to them. An incident that a person
+ * may not know of is answered like one that is not there.
+ */
+@Singleton
+public final class Incidents {
+  private final TemporalIncidents temporal;
+  private final Runs runs;
+  private final IncidentViewers viewers;
+  private final IncidentNames names;
+  private final Signer signer;
+  private final Verifier keys;
+  private final Journal journal;
+  private final Audit audit;
+  private final Clock clock;
+
+  Incidents(
+      TasukiConfiguration configuration,
+      TemporalIncidents temporal,
+      Runs runs,
+      Allowances allowances,
+      Signer signer,
+      Journal journal,
+      Audit audit,
+      Clock clock) {
+    this.temporal = temporal;
+    this.runs = runs;
+    this.viewers = new IncidentViewers(allowances, new TargetLookup(configuration));
+    this.names = new IncidentNames(configuration);
+    this.signer = signer;
+    this.keys = configuration.keys().verifier();
+    this.journal = journal;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /**
+   * Opens an incident, which a person then commands.
+   *
+   * @param clickId the same one of the same person opens one incident
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code USAGE_WRONG}, {@code PARAMETER_INVALID},
+   *     {@code INCIDENT_REFUSED}, {@code NO_WORKER}
+   */
+  public IncidentView open(Person person, IncidentOpening opening, String clickId) {
+    boolean restricted = !opening.restrictedTo().isEmpty();
+    try {
+      Decisions.checkClick(clickId);
+      CommandBounds.check(opening, now());
+      viewers.checkCommand(person, opening.targets());
+      IncidentOrigin origin = names.origin(opening, person, clickId, now());
+      if (restricted && !person.groups().contains(opening.restrictedTo())) {
+        throw new RunbookException(
+            RunbookError.NOT_ALLOWED,
+            "only a member of \"%s\" opens an incident that is restricted to it"
+                .formatted(opening.restrictedTo()));
+      }
+      Signed<IncidentOrigin> signed = signer.sign(origin);
+      record(
+          IncidentEntries.sent(
+              signed, person, origin.at(), "open · " + opening.title(), restricted, keys));
+      return viewers.shown(person, temporal.view(temporal.open(signed)));
+    } catch (RunbookException e) {
+      refused(person, "", restricted, e);
+      throw e;
+    }
+  }
+
+  /**
+   * Says something to an incident.
+   *
+   * @param id whole, or its number
+   * @param clickId the same one of the same person counts once
+   * @throws RunbookException {@code INCIDENT_UNKNOWN}, {@code NOT_ALLOWED}, {@code NO_WORKER}, or
+   *     the incident's refusal
+   */
+  public Answer order(Person person, String id, IncidentCommand command, String clickId) {
+    IncidentView view = find(person, id);
+    String only = view.opening().restrictedTo();
+    try {
+      Decisions.checkClick(clickId);
+      CommandBounds.check(command, now());
+      viewers.checkCommand(person, view.opening().targets());
+      names.check(command, only, now());
+      IncidentRecord order =
+          new IncidentRecord(
+              view.id(),
+              command instanceof IncidentCommand.Join it ? join(person, view, it) : command,
+              person,
+              clickId,
+              now());
+      Signed<IncidentRecord> signed = signer.sign(order);
+      record(
+          IncidentEntries.sent(
+              signed,
+              person,
+              order.at(),
+              Json.tree(command).get("type") + " · " + view.id(),
+              !only.isEmpty(),
+              keys));
+      return temporal.order(signed);
+    } catch (RunbookException e) {
+      RunbookException said = viewers.said(person, view, e);
+      refused(person, view.id(), !only.isEmpty(), said);
+      throw said;
+    }
+  }
+
+  /** With the whole id of a run that all who see the incident may know of. */
+  private IncidentCommand join(Person person, IncidentView view, IncidentCommand.Join join) {
+    RunView run = runs.page(person, runs.find(person, join.run())).view();
+    if (!List.of("", view.opening().restrictedTo()).contains(temporal.restrictionOfRun(run.id()))) {
+      throw new RunbookException(
+          RunbookError.INCIDENT_REFUSED,
+          "the run is restricted, and the incident is seen by others");
+    }
+    names.checkForDrill(view.opening(), run.target());
+    return new IncidentCommand.Join(run.id());
+  }
+
+  /** Does not wait: a journal that is away keeps nobody from answering a call. */
+  private void record(JournalEntry entry) {
+    var _ = journal.report(entry);
+  }
+
+  /** The words of a refusal may quote the incident, and logs are read by anybody. */
+  private void refused(Person person, String id, boolean restricted, RunbookException why) {
+    if (!restricted) {
+      audit.refused("incident", person.name(), id, why);
+    }
+  }
+
+  /**
+   * One incident, as the person may see it.
+   *
+   * @param id whole, or its number: the newest of that number
+   * @throws RunbookException {@code INCIDENT_UNKNOWN}, {@code NO_WORKER}
+   */
+  public IncidentView view(Person person, String id) {
+    return viewers.shown(person, find(person, id));
+  }
+
+  private IncidentView find(Person person, String id) {
+    return IncidentIds.whole(id)
+        .or(
+            () ->
+                listed(person)
+                    .map(ListedIncident::id)
+                    .filter(one -> IncidentIds.isNumberOf(id.strip(), one))
+                    .findFirst())
+        .flatMap(whole -> visible(person, whole))
+        .orElseThrow(() -> IncidentIds.unknown(id));
+  }
+
+  private Optional<IncidentView> visible(Person person, String id) {
+    return temporal
+        .restriction(person, id)
+        .map(_ -> temporal.view(id))
+        .filter(
+            view -> view.visibleTo(person) && viewers.mayView(person, view.opening().targets()));
+  }
+
+  /**
+   * The incidents that the person may know of, the newest first.
+   *
+   * @param all also those that were closed within 400 days
+   */
+  public List<IncidentView> list(Person person, boolean all) {
+    return listed(person)
+        .filter(one -> all || one.phase() != IncidentPhase.CLOSED)
+        .flatMap(one -> visible(person, one.id()).stream())
+        .filter(view -> all || view.closed().isEmpty())
+        .map(view -> viewers.shown(person, view))
+        .toList();
+  }
+
+  /** The id of the incident whose channel in Slack this is. */
+  public Optional<String> inChannel(Person person, String channel) {
+    return listed(person)
+        .filter(one -> !channel.isEmpty() && one.channel().equals(channel))
+        .map(ListedIncident::id)
+        .findFirst();
+  }
+
+  private Stream<ListedIncident> listed(Person person) {
+    return temporal.listed().reversed().stream()
+        .filter(one -> one.visibleTo(person) && viewers.mayView(person, one.targets()));
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incident.IncidentIds;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.policy.IncidentNames;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Occasion;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.text.Bounded;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Which incident a run belongs to, and who commands that. */
+@Singleton
+public final class RunOccasions {
+  private static final Logger LOG = LoggerFactory.getLogger(RunOccasions.class);
+  private static final int LONGEST_LABEL = 100;
+
+  private final TemporalIncidents incidents;
+  private final IncidentNames names;
+
+  /** A group of tasuki.yml that has this name stays an ordinary group. */
+  private final boolean commanderIsGroup;
+
+  public RunOccasions(TemporalIncidents incidents, TasukiConfiguration configuration) {
+    this.incidents = incidents;
+    this.names = new IncidentNames(configuration);
+    this.commanderIsGroup = configuration.people().groups().containsKey(IncidentView.COMMANDER);
+  }
+
+  /** What names no incident that the person may know of is only a label. */
+  Optional<Occasion> of(Person person, StartRequest request, Target target) {
+    String label = Bounded.line(request.incident().orElse(""), LONGEST_LABEL);
+    boolean drill = request.drill().orElse(false);
+    Optional<IncidentView> found =
+        IncidentIds.whole(label)
+            .filter(id -> incidents.restriction(person, id).isPresent())
+            .map(incidents::view);
+    if (found.isEmpty()) {
+      return Occasion.of(label, drill);
+    }
+    IncidentView incident = found.get();
+    if (incident.signature().isPresent()) {
+      throw new RunbookException(
+          RunbookError.INCIDENT_REFUSED, "the report is signed; only todos can still be finished");
+    }
+    if (drill && !incident.opening().drill()) {
+      throw new RunbookException(
+          RunbookError.INCIDENT_REFUSED, "the incident is real, so none of its runs is a drill");
+    }
+    names.checkForDrill(incident.opening(), target);
+    return Optional.of(
+        new Occasion(
+            incident.id(),
+            incident.opening().drill(),
+            Optional.of(incident.opening().restrictedTo()).filter(only -> !only.isEmpty()),
+            Optional.of(incident.severity().word())));
+  }
+
+  /** A register that cannot be read keeps no alert from starting its run. */
+  Optional<Occasion> ofAlert(Target target, String service) {
+    try {
+      return incidents
+          .joinable(target.name(), service)
+          .map(
+              it ->
+                  new Occasion(
+                      it.id(), false, Optional.empty(), Optional.of(it.severity().word())));
+    } catch (RunbookException e) {
+      if (e.error().category().passing()) {
+        throw e;
+      }
+      LOG.warn("the register of incidents cannot be read: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The person as they decide in a run: in {@code @commander} while they command its incident.
+   * Where no worker says who does, they are not.
+   */
+  Person deciding(Person person, Optional<String> incident) {
+    if (commanderIsGroup || incident.isEmpty() || !commands(person, incident.get())) {
+      return person;
+    }
+    return new Person(
+        person.name(),
+        Stream.concat(person.groups().stream(), Stream.of(IncidentView.COMMANDER)).toList());
+  }
+
+  private boolean commands(Person person, String incident) {
+    try {
+      IncidentView view = incidents.view(incident);
+      return view.closed().isEmpty() && view.commandedBy(person.name());
+    } catch (RunbookException e) {
+      LOG.warn("it is not known who commands the incident of a run ({})", e.error().id());
+      return false;
+    }
+  }
+}

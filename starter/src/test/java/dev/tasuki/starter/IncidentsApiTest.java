@@ -1,0 +1,192 @@
+package dev.tasuki.starter;
+
+import static dev.tasuki.starter.StarterFixture.ALICE;
+import static dev.tasuki.starter.StarterFixture.BOB_IN_NO_GROUP;
+import static dev.tasuki.starter.StarterFixture.DAVE;
+import static dev.tasuki.starter.StarterFixture.ERIN;
+import static dev.tasuki.starter.StarterFixture.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.workflow.RunMemo;
+import dev.tasuki.workflow.RunTags;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+final class IncidentsApiTest {
+  private static final String INCIDENTS = "/api/v1/incidents";
+
+  @AutoClose private static StarterFixture starter;
+
+  @BeforeAll
+  static void start() {
+    starter = StarterFixture.withWorker();
+  }
+
+  private static HttpResponse<String> open(String token, String fields) {
+    return starter.post(
+        INCIDENTS,
+        token,
+        "{'opening':{'title':'Checkout fails','severity':'2'%s}}"
+            .formatted(fields)
+            .replace('\'', '"'));
+  }
+
+  private static String id(HttpResponse<String> response) {
+    assertThat(response.statusCode()).as(response.body()).isBetween(200, 202);
+    return json(response).path("id").asText();
+  }
+
+  private static HttpResponse<String> say(String token, String id, String command) {
+    return starter.post(
+        INCIDENTS + "/" + id + "/commands",
+        token,
+        ("{'command':" + command + "}").replace('\'', '"'));
+  }
+
+  private static String run(String incident) {
+    return id(
+        starter.post(
+            "/api/v1/runs",
+            ALICE,
+            "{'runbook':'node-replace','target':'prod-b','parameters':{'node':'n1'},'incident':'%s'}"
+                .formatted(incident)
+                .replace('\'', '"')));
+  }
+
+  private static String approve(String token, String run) {
+    String body =
+        "{'gate':'replace','verdict':'approve','revision':2,'digest':'%s'}"
+            .formatted(RecordingRun.DIGEST);
+    assertThat(
+            starter
+                .post("/api/v1/runs/" + run + "/decisions", token, body.replace('\'', '"'))
+                .statusCode())
+        .isEqualTo(200);
+    return json(starter.get("/api/v1/runs/" + run, token)).path("view").path("now").asText();
+  }
+
+  private static void refused(HttpResponse<String> response, int status, String words) {
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    assertThat(response.body()).contains(words);
+  }
+
+  private static Optional<String> incidentOf(String run) {
+    return Optional.ofNullable(
+        starter
+            .client
+            .newUntypedWorkflowStub(run)
+            .describe()
+            .<String>getMemo(RunMemo.INCIDENT, String.class, String.class));
+  }
+
+  @Test
+  void whoOpensAnIncidentCommandsItAndItIsFoundByItsNumber() {
+    String id = id(open(ALICE, ""));
+    String number = id.replaceFirst(".*-0*", "");
+    assertThat(say(ERIN, number, "{'type':'news','text':'We look'}").statusCode()).isEqualTo(200);
+    JsonNode view = json(starter.get(INCIDENTS + "/" + number, DAVE));
+    assertThat(view.path("commander").path("by").asText()).isEqualTo("alice");
+    assertThat(view.path("news").path("text").asText()).isEqualTo("We look");
+    assertThat(starter.get(INCIDENTS, DAVE).body()).contains(id);
+    assertThat(say(ALICE, id, "{'type':'close','reason':'false alarm'}").statusCode())
+        .isEqualTo(200);
+    assertThat(starter.get(INCIDENTS, DAVE).body()).doesNotContain(id);
+    assertThat(starter.get(INCIDENTS + "?all=true", DAVE).body()).contains(id);
+  }
+
+  @Test
+  void rubbishAndPeopleWithoutTheRightAreRefused() {
+    String id = id(open(ALICE, ""));
+    refused(open(BOB_IN_NO_GROUP, ""), 403, "TSK311");
+    refused(say(DAVE, id, "{'type':'acknowledge'}"), 403, "TSK311");
+    refused(open(ALICE, ",'targets':['prod-x']"), 422, "prod-a, prod-b");
+    refused(open(ALICE, ",'targets':['prod-a'],'drill':true"), 409, "not marked for drills");
+    refused(open(ALICE, ",'restrictedTo':'@dev'"), 403, "only a member");
+    refused(open(ALICE, ",'colour':'red'"), 400, "colour");
+    refused(starter.post(INCIDENTS, ALICE, "{}"), 400, "opening");
+    refused(say(ALICE, id, "[]"), 400, "an object");
+    refused(say(ALICE, id, "{'type':'dance'}"), 400, "hand-over");
+    refused(say(ALICE, id, "{'type':'news'}"), 400, "is empty");
+    refused(say(ALICE, id, "{'type':'news','text':7}"), 400, "expected text");
+    refused(say(ALICE, id, "{'type':'severity','severity':'SEV0'}"), 400, "SEV1");
+    refused(
+        say(ALICE, id, "{'type':'todo','what':'x','owner':'erin','due':'soon'}"),
+        400,
+        "with its zone");
+    refused(say(ALICE, id, "{'type':'hand-over','to':'nobody','situation':'x'}"), 422, "erin");
+    refused(say(ERIN, id, "{'type':'take'}"), 409, "TSK351");
+    refused(starter.get(INCIDENTS + "/INC-1999-0001", ALICE), 404, "TSK350");
+    refused(starter.get(INCIDENTS + "/99999999999999999999", ALICE), 404, "TSK350");
+    refused(starter.get(INCIDENTS + "?all=yes", ALICE), 400, "true or false");
+  }
+
+  @Test
+  void aRestrictedIncidentAndItsRunsAreUnknownOutsideItsGroup() {
+    String id = id(open(ALICE, ",'restrictedTo':'@sre'"));
+    String run = run(id);
+    assertThat(starter.get(INCIDENTS, ERIN).body()).contains(id);
+    assertThat(starter.get("/api/v1/runs/" + run, ERIN).statusCode()).isEqualTo(200);
+
+    assertThat(starter.get(INCIDENTS + "?all=true", DAVE).body()).doesNotContain(id);
+    assertThat(starter.get(INCIDENTS + "/" + id, DAVE).body())
+        .isEqualTo(
+            starter.get(INCIDENTS + "/INC-1999-0001", DAVE).body().replace("INC-1999-0001", id));
+    refused(say(DAVE, id, "{'type':'acknowledge'}"), 404, "TSK350");
+    refused(starter.get("/api/v1/runs/" + run, DAVE), 404, "TSK304");
+    refused(
+        starter.post(
+            "/api/v1/switches",
+            DAVE,
+            "{\"action\":\"pause\",\"run\":\"%s\",\"reason\":\"x\"}".formatted(run)),
+        404,
+        "TSK304");
+    assertThat(
+            starter
+                .client
+                .newUntypedWorkflowStub(run)
+                .describe()
+                .getTypedSearchAttributes()
+                .get(RunTags.KEY))
+        .noneMatch(tag -> tag.contains(id));
+    refused(say(ALICE, id, "{'type':'deputy','person':'dave'}"), 409, "name only its members");
+    refused(
+        say(ALICE, id(open(ALICE, "")), "{'type':'join','run':'" + run + "'}"),
+        409,
+        "the run is restricted");
+  }
+
+  @Test
+  void theGroupOfTheCommanderFollowsTheCommand() {
+    String id = id(open(ALICE, ""));
+    String run = run(id);
+    assertThat(
+            say(ALICE, id, "{'type':'hand-over','to':'erin','situation':'It waits'}").statusCode())
+        .isEqualTo(200);
+    assertThat(approve(ALICE, run)).endsWith("as commander");
+    assertThat(approve(ERIN, run)).doesNotContain("commander");
+    assertThat(say(ERIN, id, "{'type':'take'}").statusCode()).isEqualTo(200);
+    assertThat(approve(ALICE, run)).doesNotContain("commander");
+    assertThat(approve(ERIN, run)).endsWith("as commander");
+  }
+
+  @Test
+  void theRunOfAnAlertJoinsTheOpenIncidentOfItsTargetAndAnUnknownIdStaysALabel() {
+    String id = id(open(ALICE, ",'targets':['prod-a']"));
+    JsonNode answer =
+        json(starter.alert("am", AlertPost.firing("KubeNodeNotReady", "prod-a", "n1").body()));
+    String run =
+        Pattern.compile("node-replace:prod-a:\\w+")
+            .matcher(answer.toString())
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    assertThat(incidentOf(run)).contains(id);
+    assertThat(incidentOf(run("INC-1999-0001"))).isEmpty();
+  }
+}

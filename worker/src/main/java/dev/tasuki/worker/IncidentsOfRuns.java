@@ -1,0 +1,148 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.coordination.IncidentWorkflow;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentIds;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.ListedIncident;
+import dev.tasuki.namespace.IncidentClient;
+import dev.tasuki.policy.IncidentNames;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Signed;
+import io.grpc.Context;
+import io.temporal.client.WorkflowClient;
+import io.temporal.failure.ApplicationFailure;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** What hands say to incidents, through Temporal. */
+public final class IncidentsOfRuns implements IncidentAccess {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private final IncidentClient incidents;
+  private final IncidentNames names;
+  private final InstantSource clock;
+  private final ScheduledExecutorService deadlines;
+
+  public IncidentsOfRuns(
+      WorkflowClient client,
+      TasukiConfiguration configuration,
+      InstantSource clock,
+      ScheduledExecutorService deadlines) {
+    this.incidents = new IncidentClient(client);
+    this.names = new IncidentNames(configuration);
+    this.clock = clock;
+    this.deadlines = deadlines;
+  }
+
+  @Override
+  public String open(RunReference run, IncidentOpening opening, String key) {
+    IncidentOrigin origin =
+        names.origin(
+            opening, IncidentRecord.ofRun(run.workflowId()), click(run, key), clock.instant());
+    return asked(() -> incidents.open(Signed.unsigned(origin)));
+  }
+
+  @Override
+  public Answer order(RunReference run, String incident, IncidentCommand command, String key) {
+    IncidentView view = view(run, incident);
+    names.check(command, view.opening().restrictedTo(), clock.instant());
+    IncidentRecord order =
+        new IncidentRecord(
+            view.id(),
+            command,
+            IncidentRecord.ofRun(run.workflowId()),
+            click(run, key),
+            clock.instant());
+    return asked(() -> incidents.order(Signed.unsigned(order)));
+  }
+
+  /** A workflow id returns once Temporal has forgotten its run. */
+  private static String click(RunReference run, String key) {
+    return run.firstRunId() + " " + key;
+  }
+
+  @Override
+  public IncidentView view(RunReference run, String incident) {
+    IncidentView view = find(incident).orElseThrow(() -> IncidentIds.unknown(incident));
+    String only = view.opening().restrictedTo();
+    boolean belongs =
+        only.isEmpty()
+            || view.openedBy().equals(IncidentRecord.ofRun(run.workflowId()).name())
+            || asked(() -> incidents.describe(run.workflowId()))
+                .map(IncidentClient::restrictedTo)
+                .filter(only::equals)
+                .isPresent();
+    if (!belongs) {
+      throw IncidentIds.unknown(incident);
+    }
+    return view;
+  }
+
+  private Optional<IncidentView> find(String incident) {
+    return IncidentIds.whole(incident)
+        .flatMap(
+            id ->
+                asked(
+                    () ->
+                        incidents
+                            .describe(IncidentWorkflow.idOf(id))
+                            .map(_ -> incidents.view(id))));
+  }
+
+  @Override
+  public Optional<String> openFor(RunReference run, String target, String service) {
+    return asked(() -> incidents.joinable(target, service)).map(ListedIncident::id);
+  }
+
+  @Override
+  public String channel(String incident) {
+    return find(incident).map(IncidentView::channel).orElse("");
+  }
+
+  private <T> T asked(Supplier<T> call) {
+    try (Context.CancellableContext bounded =
+        Context.current()
+            .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS, deadlines)) {
+      Context before = bounded.attach();
+      try {
+        return call.get();
+      } catch (RuntimeException e) {
+        throw failure(e);
+      } finally {
+        bounded.detach(before);
+      }
+    }
+  }
+
+  private static RunbookException failure(RuntimeException failure) {
+    for (Throwable at = failure; at != null; at = at.getCause()) {
+      if (at instanceof RunbookException ours) {
+        return ours;
+      }
+      if (at instanceof ApplicationFailure refused) {
+        Optional<RunbookError> code = RunbookError.byId(refused.getType());
+        if (code.isPresent()) {
+          return new RunbookException(
+              code.get(), refused.getOriginalMessage().replaceFirst("^TSK[0-9]+: ", ""));
+        }
+      }
+    }
+    return new RunbookException(
+        RunbookError.TARGET_TRANSIENT,
+        "the incident did not answer in time; a repeat is safe",
+        failure);
+  }
+}

@@ -1,0 +1,180 @@
+package dev.tasuki.coordination.state;
+
+import dev.tasuki.incident.IncidentEntry;
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.incident.rule.SeverityRule;
+import dev.tasuki.json.Json;
+import dev.tasuki.policy.Quorum;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** What all parts of an incident share: its memory, its time, its log and what people are told. */
+final class IncidentContext {
+  /** With its runs and notices the memory stays under the 1 MiB that a value may have. */
+  private static final int LOG_BYTES = 400_000;
+
+  private static final int ENTRY_BYTES = 110;
+
+  /** Entries at the beginning of the log that are never left out. */
+  private static final int BEGINNING = 20;
+
+  /** Notices other than calls that wait for one way, at most. */
+  private static final int UNSENT = 30;
+
+  /** How the name of who plays a drill begins; it ends the drill's incident, and never commands. */
+  private static final String DRILL_CONTROL = "drill:";
+
+  private static final List<Kind> ROUTINE =
+      List.of(
+          Kind.CALLED_AGAIN,
+          Kind.UNDELIVERED,
+          Kind.NEWS_OVERDUE,
+          Kind.OUTSIDE_NEWS_OVERDUE,
+          Kind.RUN_ASKS);
+
+  /** What figures are made from. */
+  private static final List<Kind> MILESTONES =
+      List.of(
+          Kind.ACKNOWLEDGED, Kind.COMMAND_TAKEN, Kind.SEVERITY, Kind.RAISED_BY_TIME, Kind.PHASE);
+
+  final String id;
+  final IncidentOrigin origin;
+  final IncidentMemory memory;
+  Instant now;
+  private int logBytes;
+
+  IncidentContext(String id, IncidentOrigin origin, IncidentMemory memory, Instant now) {
+    this.id = id;
+    this.origin = origin;
+    this.memory = memory;
+    this.now = now;
+    logBytes = memory.log.stream().mapToInt(IncidentContext::bytes).sum();
+  }
+
+  SeverityRule rule() {
+    return origin.rules().of(memory.severity);
+  }
+
+  /** The commander's name; none while nobody commands. */
+  List<String> commander() {
+    return memory.commander.map(IncidentView.Said::by).stream().toList();
+  }
+
+  boolean commands(Person person) {
+    return commander().contains(person.name());
+  }
+
+  /** Where nobody commands, any person may. */
+  void requireCommander(Person person, boolean orDeputy) {
+    if (origin.opening().drill() && person.name().startsWith(DRILL_CONTROL)) {
+      return;
+    }
+    boolean deputy = orDeputy && memory.deputy.equals(person.name());
+    if (!commands(person)
+        && !deputy
+        && !(commander().isEmpty() && IncidentRecord.isHuman(person))) {
+      throw refused(
+          commander().isEmpty()
+              ? "only a person may do this; nobody commands yet"
+              : "only the commander may do this; ask \"%s\"".formatted(commander().getFirst()));
+    }
+  }
+
+  static RunbookException refused(String why) {
+    return new RunbookException(RunbookError.INCIDENT_REFUSED, why);
+  }
+
+  static boolean isAmong(Person person, List<String> named) {
+    return Quorum.inAny(person, named);
+  }
+
+  void log(Kind kind, String by, String subject, String text) {
+    memory.revision++;
+    IncidentEntry entry = new IncidentEntry(memory.revision, now, kind, by, subject, text);
+    memory.log.add(entry);
+    logBytes += bytes(entry);
+    // What was signed stays as it is; only todos add to the log then.
+    while (logBytes > LOG_BYTES && memory.signature.isEmpty()) {
+      logBytes -= bytes(memory.log.remove(leastNeeded()));
+    }
+  }
+
+  private int leastNeeded() {
+    return IntStream.range(BEGINNING, memory.log.size() - BEGINNING)
+        .filter(at -> ROUTINE.contains(memory.log.get(at).kind()))
+        .findFirst()
+        .orElseGet(
+            () ->
+                IntStream.range(BEGINNING, memory.log.size())
+                    .filter(at -> !MILESTONES.contains(memory.log.get(at).kind()))
+                    .limit(1)
+                    .filter(at -> at < memory.log.size() - 1)
+                    .findFirst()
+                    .orElse(BEGINNING));
+  }
+
+  private static int bytes(IncidentEntry entry) {
+    return ENTRY_BYTES + jsonBytes(entry.by() + entry.subject() + entry.text());
+  }
+
+  /** At most: what is not ASCII counts as three. */
+  static int jsonBytes(Object value) {
+    return Json.write(value).chars().map(unit -> unit < 0x80 ? 1 : 3).sum();
+  }
+
+  /** Logs it, and says it in the channel. */
+  void announce(Kind kind, String by, String subject, String text) {
+    log(kind, by, subject, text);
+    post(
+        IncidentNotice.Kind.LOGGED,
+        List.of(),
+        CallWay.SLACK,
+        subject,
+        "",
+        Optional.of(memory.log.getLast()),
+        Optional.empty());
+  }
+
+  /** In Slack; by mail where there is no Slack, and also where it is a matter of days. */
+  void remind(IncidentNotice.Kind kind, List<String> to, String subject, String text, Instant due) {
+    post(kind, to, CallWay.SLACK, subject, text, Optional.empty(), Optional.of(due));
+    boolean days = kind == IncidentNotice.Kind.DUTY_DUE || kind == IncidentNotice.Kind.TODO_DUE;
+    if (days || !origin.announce()) {
+      post(kind, to, CallWay.MAIL, subject, text, Optional.empty(), Optional.of(due));
+    }
+  }
+
+  private void post(
+      IncidentNotice.Kind kind,
+      List<String> to,
+      CallWay way,
+      String subject,
+      String text,
+      Optional<IncidentEntry> entry,
+      Optional<Instant> due) {
+    memory.noticesMade++;
+    String key = id + ":notice-" + memory.noticesMade + ":" + way.word();
+    send(new IncidentNotice(key, kind, to, way, subject, text, entry, due, 0, now));
+    List<IncidentNotice> unsent =
+        memory.outbox.stream().filter(one -> one.way() == way && one.round() == 0).toList();
+    if (unsent.size() > UNSENT) {
+      memory.outbox.remove(unsent.getFirst());
+    }
+  }
+
+  void send(IncidentNotice notice) {
+    if (notice.way() == CallWay.SLACK ? origin.announce() : !notice.to().isEmpty()) {
+      memory.outbox.add(notice);
+    }
+  }
+}

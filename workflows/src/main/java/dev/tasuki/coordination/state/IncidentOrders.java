@@ -1,0 +1,244 @@
+package dev.tasuki.coordination.state;
+
+import static dev.tasuki.coordination.state.IncidentContext.refused;
+
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentCommand.Acknowledge;
+import dev.tasuki.incident.IncidentCommand.Attach;
+import dev.tasuki.incident.IncidentCommand.Aware;
+import dev.tasuki.incident.IncidentCommand.Call;
+import dev.tasuki.incident.IncidentCommand.Close;
+import dev.tasuki.incident.IncidentCommand.Deputy;
+import dev.tasuki.incident.IncidentCommand.Fact;
+import dev.tasuki.incident.IncidentCommand.Field;
+import dev.tasuki.incident.IncidentCommand.Found;
+import dev.tasuki.incident.IncidentCommand.HandOver;
+import dev.tasuki.incident.IncidentCommand.Join;
+import dev.tasuki.incident.IncidentCommand.Link;
+import dev.tasuki.incident.IncidentCommand.News;
+import dev.tasuki.incident.IncidentCommand.Reported;
+import dev.tasuki.incident.IncidentCommand.SetPhase;
+import dev.tasuki.incident.IncidentCommand.SetSeverity;
+import dev.tasuki.incident.IncidentCommand.Settle;
+import dev.tasuki.incident.IncidentCommand.Sign;
+import dev.tasuki.incident.IncidentCommand.Take;
+import dev.tasuki.incident.IncidentCommand.Todo;
+import dev.tasuki.incident.IncidentCommand.TodoDone;
+import dev.tasuki.incident.IncidentCommand.TodoTicket;
+import dev.tasuki.incident.IncidentCommand.Waive;
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.IncidentWords;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Hands each command to its part. A part checks it, and gives back what it does if it counts. */
+final class IncidentOrders {
+  private static final int LINKS = 20;
+
+  final IncidentCalls calls;
+  final Commanders commanders;
+  final NewsCadence news;
+  final JoinedRuns runs;
+  private final IncidentContext incident;
+  private final IncidentMemory memory;
+  private final SeverityAndPhase severity;
+  private final OutsideDuties duties;
+  private final Todos todos;
+  private final LooseEnds loose;
+  private final Supplier<IncidentView> view;
+
+  IncidentOrders(IncidentContext incident, Supplier<IncidentView> view) {
+    this.incident = incident;
+    this.memory = incident.memory;
+    this.view = view;
+    calls = new IncidentCalls(incident);
+    commanders = new Commanders(incident, calls);
+    news = new NewsCadence(incident);
+    severity = new SeverityAndPhase(incident, calls, news, commanders);
+    duties = new OutsideDuties(incident, severity);
+    todos = new Todos(incident);
+    loose = new LooseEnds(incident);
+    runs = new JoinedRuns(incident, loose);
+  }
+
+  /** Changes nothing itself. */
+  Runnable plan(Person person, IncidentCommand command) {
+    checkSender(person, command);
+    checkStage(command);
+    CommandBounds.check(command, incident.now);
+    String by = person.name();
+    return switch (command) {
+      case Acknowledge _ -> commanders.acknowledge(person);
+      case News it -> news.news(person, it);
+      case SetSeverity it -> severity.severity(person, it);
+      case SetPhase it -> severity.phase(person, it);
+      case HandOver it -> commanders.handOver(person, it);
+      case Take it -> commanders.take(person, it);
+      case Deputy it -> commanders.deputy(person, it);
+      case Call it -> calls.ask(person, it);
+      case Fact it ->
+          () -> incident.log(Kind.FACT, by, it.at().map(Instant::toString).orElse(""), it.text());
+      case Attach it -> () -> incident.log(Kind.ATTACHED, by, it.reference(), it.title());
+      case Link it -> link(by, it);
+      case Join it -> () -> runs.join(by, it.run());
+      case Todo it -> todos.add(person, it);
+      case TodoTicket it -> todos.ticket(person, it);
+      case TodoDone it -> todos.done(person, it);
+      case Field it -> () -> field(by, it);
+      case Aware it -> duties.aware(person, it);
+      case Reported it -> duties.reported(person, it);
+      case Waive it -> duties.waive(person, it);
+      case Found it -> loose.found(person, it);
+      case Settle it -> loose.settle(person, it);
+      case Close it -> close(person, it);
+      case Sign it -> sign(person, it);
+    };
+  }
+
+  private void checkSender(Person person, IncidentCommand command) {
+    boolean personal =
+        command instanceof Acknowledge
+            || command instanceof HandOver
+            || command instanceof Take
+            || command instanceof Deputy
+            || command instanceof Reported
+            || command instanceof Waive
+            || command instanceof Settle
+            || command instanceof Sign;
+    if (personal && !IncidentRecord.isHuman(person)) {
+      throw refused("only a person may do this");
+    }
+    if (command instanceof Found && IncidentRecord.runOf(person.name()).isEmpty()) {
+      throw refused("only a run says what it has found; a person settles a leftover");
+    }
+  }
+
+  /** After closing the report is completed; after its signature only prevention goes on. */
+  private void checkStage(IncidentCommand command) {
+    if (command instanceof TodoDone || command instanceof TodoTicket) {
+      return;
+    }
+    if (memory.signature.isPresent()) {
+      throw refused("the report is signed; only todos can still be finished");
+    }
+    boolean response =
+        command instanceof Acknowledge
+            || command instanceof SetSeverity
+            || command instanceof SetPhase
+            || command instanceof Call
+            || command instanceof Close;
+    if (memory.closed.isPresent() && response) {
+      throw refused("the incident is closed; open a new one if the trouble is back");
+    }
+  }
+
+  private Runnable link(String by, Link link) {
+    if (memory.links.size() >= LINKS && !memory.links.containsKey(link.name())) {
+      throw refused("an incident has at most %d links; attach the others".formatted(LINKS));
+    }
+    return () -> {
+      memory.links.put(link.name(), link.address());
+      incident.log(Kind.LINK, by, link.name(), link.address());
+    };
+  }
+
+  private void field(String by, Field field) {
+    String text = CommandBounds.time(field).map(Instant::toString).orElse(field.text());
+    memory.fields.put(field.name(), text);
+    incident.log(Kind.FIELD, by, field.name(), text);
+  }
+
+  List<IncidentView.Obstacle> obstacles(String sender) {
+    return Stream.of(runs.obstacles(sender), loose.obstacles(), duties.obstacles())
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  /** Whether something is in the way is asked when it is done, after a new look at the runs. */
+  private Runnable close(Person person, Close close) {
+    if (memory.phase.active()) {
+      if (memory.commander.isPresent()) {
+        incident.requireCommander(person, true);
+      }
+      if (close.reason().isBlank()) {
+        throw new RunbookException(
+            RunbookError.REASON_MISSING,
+            "the incident is not resolved; set that phase, or give a reason such as a false alarm");
+      }
+    }
+    return () -> {
+      requireNothingOpen(person);
+      memory.closed =
+          Optional.of(new IncidentView.Said(person.name(), incident.now, close.reason()));
+      incident.announce(Kind.CLOSED, person.name(), "", close.reason());
+      severity.enter(IncidentPhase.CLOSED);
+    };
+  }
+
+  private void requireNothingOpen(Person person) {
+    List<IncidentView.Obstacle> obstacles = obstacles(person.name());
+    if (!obstacles.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.CLOSING_REFUSED,
+          Stream.concat(
+                  Stream.of("something is still open; end or settle it first"),
+                  obstacles.stream()
+                      .limit(LINKS)
+                      .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH)))
+              .collect(Collectors.joining("\n- ")));
+    }
+  }
+
+  private Runnable sign(Person person, Sign sign) {
+    if (memory.closed.isEmpty()) {
+      throw refused("the report is signed after closing; close the incident first");
+    }
+    incident.requireCommander(person, true);
+    requireNothingOpen(person);
+    IncidentView shown = view.get();
+    if (!shown.missingFields().isEmpty()) {
+      throw refused(
+          "the report lacks these fields: %s".formatted(String.join(", ", shown.missingFields())));
+    }
+    if (sign.revision() != memory.revision) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CHANGED,
+          "you read revision %d of the report, and it is at %d; read it again, then sign"
+              .formatted(sign.revision(), memory.revision));
+    }
+    return () -> {
+      memory.signature =
+          Optional.of(
+              new IncidentView.Signature(
+                  person.name(), incident.now, sign.revision(), Json.digest(shown)));
+      String digest = memory.signature.orElseThrow().digest();
+      incident.announce(Kind.SIGNED, person.name(), String.valueOf(sign.revision()), digest);
+    };
+  }
+
+  /** The earliest; among those of one moment, the first in this order. */
+  Optional<Deadline> nextDeadline() {
+    return Stream.of(
+            severity.deadlines(),
+            commanders.deadlines(),
+            calls.deadlines(),
+            news.deadlines(),
+            duties.deadlines(),
+            todos.deadlines())
+        .flatMap(Function.identity())
+        .reduce((first, other) -> other.at().isBefore(first.at()) ? other : first);
+  }
+}

@@ -1,0 +1,177 @@
+package dev.tasuki.coordination.state;
+
+import static dev.tasuki.coordination.state.IncidentContext.refused;
+
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.IncidentView.DutyClock;
+import dev.tasuki.incident.rule.ReportingDuty;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The clocks of duties to report outside. People are reminded at the start, at 50 % and 80 % of the
+ * time, at the deadline, and daily afterwards.
+ */
+final class OutsideDuties {
+  private static final List<Integer> PERCENTS = List.of(50, 80, 100);
+  private static final Duration DAY = Duration.ofDays(1);
+
+  private final IncidentContext incident;
+  private final IncidentMemory memory;
+  private final SeverityAndPhase severity;
+
+  OutsideDuties(IncidentContext incident, SeverityAndPhase severity) {
+    this.incident = incident;
+    this.memory = incident.memory;
+    this.severity = severity;
+  }
+
+  /** Said again with an earlier time, it moves the clocks back; nothing moves them on. */
+  Runnable aware(Person person, IncidentCommand.Aware aware) {
+    List<ReportingDuty> duties = incident.origin.rules().dutiesOf(aware.trigger());
+    if (duties.isEmpty()) {
+      throw refused(
+          "no outside duty starts with \"%s\"; expected one of: %s"
+              .formatted(aware.trigger(), String.join(", ", incident.origin.rules().triggers())));
+    }
+    Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
+    List<ReportingDuty> started =
+        duties.stream()
+            .filter(duty -> find(duty.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
+            .toList();
+    if (started.isEmpty()) {
+      throw refused(
+          "the clocks of \"%s\" run already; only an earlier time changes them"
+              .formatted(aware.trigger()));
+    }
+    return () -> {
+      incident.announce(Kind.AWARE, person.name(), aware.trigger(), aware.text());
+      for (ReportingDuty duty : started) {
+        Optional<DutyClock> before = find(duty.name());
+        DutyClock clock =
+            new DutyClock(
+                duty,
+                known,
+                known.plus(duty.within()),
+                before.flatMap(DutyClock::answered),
+                before.filter(DutyClock::waived).isPresent());
+        put(clock);
+        memory.dutiesReminded.remove(duty.name());
+        if (clock.answered().isEmpty()) {
+          remind(clock);
+        }
+      }
+      severity.raiseToWorst(person.name(), aware.trigger());
+    };
+  }
+
+  Runnable reported(Person person, IncidentCommand.Reported reported) {
+    DutyClock clock = unanswered(reported.duty());
+    if (reported.proof().isBlank()) {
+      throw new RunbookException(
+          RunbookError.PROOF_MISSING, "say where it can be seen, such as a receipt or a ticket");
+    }
+    return () -> answer(clock, person, reported.proof(), false);
+  }
+
+  /** By its owner; by the commander where it has none, or none that may know of the incident. */
+  Runnable waive(Person person, IncidentCommand.Waive waive) {
+    DutyClock clock = unanswered(waive.duty());
+    List<String> owner = owner(clock);
+    if (owner.isEmpty()) {
+      incident.requireCommander(person, false);
+    } else if (!IncidentContext.isAmong(person, owner)) {
+      throw refused("only \"%s\" may waive this duty".formatted(owner.getFirst()));
+    }
+    if (waive.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING, "a waiver needs a reason; say why in one sentence");
+    }
+    return () -> answer(clock, person, waive.reason(), true);
+  }
+
+  private List<String> owner(DutyClock clock) {
+    String only = incident.origin.opening().restrictedTo();
+    String owner = clock.duty().owner();
+    return owner.isEmpty() || !(only.isEmpty() || only.equals(owner)) ? List.of() : List.of(owner);
+  }
+
+  private void answer(DutyClock clock, Person person, String text, boolean waived) {
+    put(
+        new DutyClock(
+            clock.duty(),
+            clock.known(),
+            clock.deadline(),
+            Optional.of(new IncidentView.Said(person.name(), incident.now, text)),
+            waived));
+    incident.announce(
+        waived ? Kind.DUTY_WAIVED : Kind.DUTY_REPORTED, person.name(), clock.duty().name(), text);
+  }
+
+  private void put(DutyClock clock) {
+    memory.duties.removeIf(it -> it.duty().name().equals(clock.duty().name()));
+    memory.duties.add(clock);
+    memory.duties.sort(
+        Comparator.comparing(DutyClock::deadline).thenComparing(it -> it.duty().name()));
+  }
+
+  private Optional<DutyClock> find(String name) {
+    return memory.duties.stream().filter(it -> it.duty().name().equals(name)).findFirst();
+  }
+
+  private DutyClock unanswered(String name) {
+    return find(name)
+        .filter(it -> it.answered().isEmpty())
+        .orElseThrow(
+            () ->
+                refused(
+                    "no outside duty \"%s\" is open; tasuki incident show lists them"
+                        .formatted(name)));
+  }
+
+  private Stream<DutyClock> running() {
+    return memory.duties.stream().filter(it -> it.answered().isEmpty());
+  }
+
+  Stream<IncidentView.Obstacle> obstacles() {
+    return running()
+        .map(it -> new IncidentView.Obstacle(it.duty().name(), IncidentView.Cause.DUTY, "", ""));
+  }
+
+  Stream<Deadline> deadlines() {
+    return running().map(clock -> new Deadline(next(clock), () -> remind(clock)));
+  }
+
+  private Instant next(DutyClock clock) {
+    Instant last = memory.dutiesReminded.getOrDefault(clock.duty().name(), clock.known());
+    return PERCENTS.stream()
+        .map(
+            percent ->
+                clock.known().plus(clock.duty().within().multipliedBy(percent).dividedBy(100)))
+        .filter(last::isBefore)
+        .findFirst()
+        .orElse(last.plus(DAY));
+  }
+
+  private void remind(DutyClock clock) {
+    String name = clock.duty().name();
+    Instant last = memory.dutiesReminded.getOrDefault(name, clock.known());
+    memory.dutiesReminded.put(name, incident.now);
+    if (last.isBefore(clock.deadline()) && !incident.now.isBefore(clock.deadline())) {
+      incident.log(Kind.DUTY_OVERDUE, "", name, "");
+    }
+    List<String> to = Stream.concat(incident.commander().stream(), owner(clock).stream()).toList();
+    incident.remind(
+        IncidentNotice.Kind.DUTY_DUE, to, name, clock.duty().recipient(), clock.deadline());
+  }
+}

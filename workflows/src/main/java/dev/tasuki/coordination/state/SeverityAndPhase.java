@@ -1,0 +1,118 @@
+package dev.tasuki.coordination.state;
+
+import static dev.tasuki.coordination.state.IncidentContext.refused;
+
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import java.util.stream.Stream;
+
+/** Changes severity and phase, with all that follows for calls and news. */
+final class SeverityAndPhase {
+  private final IncidentContext incident;
+  private final IncidentMemory memory;
+  private final IncidentCalls calls;
+  private final NewsCadence news;
+  private final Commanders commanders;
+
+  SeverityAndPhase(
+      IncidentContext incident, IncidentCalls calls, NewsCadence news, Commanders commanders) {
+    this.incident = incident;
+    this.memory = incident.memory;
+    this.calls = calls;
+    this.news = news;
+    this.commanders = commanders;
+  }
+
+  Runnable severity(Person person, IncidentCommand.SetSeverity set) {
+    if (set.severity() == memory.severity) {
+      throw refused("the severity is %s already".formatted(memory.severity));
+    }
+    if (memory.severity.above(set.severity())) {
+      if (memory.commander.isEmpty()) {
+        throw refused("nobody commands yet; say acknowledge to take the command");
+      }
+      incident.requireCommander(person, false);
+      if (set.reason().isBlank()) {
+        throw new RunbookException(
+            RunbookError.REASON_MISSING,
+            "lowering the severity needs a reason; say why in one sentence");
+      }
+    }
+    return () -> change(set.severity(), Kind.SEVERITY, person.name(), set.reason());
+  }
+
+  /** As a legal clock does when it starts. */
+  void raiseToWorst(String by, String reason) {
+    if (memory.severity != IncidentSeverity.SEV1 && memory.phase.active()) {
+      change(IncidentSeverity.SEV1, Kind.SEVERITY, by, reason);
+    }
+  }
+
+  private void change(IncidentSeverity severity, Kind kind, String by, String reason) {
+    boolean raised = severity.above(memory.severity);
+    memory.severity = severity;
+    memory.severitySince = incident.now;
+    memory.acuteSince = incident.now;
+    incident.announce(kind, by, severity.word(), reason);
+    if (raised && memory.phase.active()) {
+      calls.widen(by);
+    } else {
+      calls.end(IncidentMemory.Purpose.SEVERITY);
+    }
+    calls.endUnwanted();
+    news.adjust();
+  }
+
+  /** The later phases stop clocks, so they are the commander's word. */
+  Runnable phase(Person person, IncidentCommand.SetPhase set) {
+    if (set.phase() == IncidentPhase.CLOSED) {
+      throw refused("an incident is closed by the command close");
+    }
+    if (set.phase() == memory.phase) {
+      throw refused("the phase is \"%s\" already".formatted(memory.phase.word()));
+    }
+    if (!set.phase().acute()) {
+      incident.requireCommander(person, true);
+    }
+    return () -> {
+      incident.announce(Kind.PHASE, person.name(), set.phase().word(), set.text());
+      enter(set.phase());
+    };
+  }
+
+  void enter(IncidentPhase phase) {
+    IncidentPhase before = memory.phase;
+    memory.phase = phase;
+    memory.phaseSince = incident.now;
+    if (phase.acute() && !before.acute()) {
+      memory.acuteSince = incident.now;
+    }
+    if (phase.active() && !before.active()) {
+      memory.commandEnds = incident.now.plus(incident.origin.rules().longestCommand());
+      calls.widen("");
+    }
+    if (!phase.active()) {
+      commanders.withdraw();
+    }
+    calls.endUnwanted();
+    news.adjust();
+  }
+
+  Stream<Deadline> deadlines() {
+    return incident
+        .rule()
+        .raiseAfter()
+        .filter(_ -> memory.phase.acute() && memory.severity != IncidentSeverity.SEV1)
+        .map(
+            after ->
+                new Deadline(
+                    memory.acuteSince.plus(after),
+                    () -> change(memory.severity.raised(), Kind.RAISED_BY_TIME, "", "")))
+        .stream();
+  }
+}

@@ -1,0 +1,133 @@
+package dev.tasuki.namespace;
+
+import dev.tasuki.coordination.IncidentRegister;
+import dev.tasuki.coordination.IncidentWorkflow;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.ListedIncident;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Signed;
+import dev.tasuki.workflow.RunMemo;
+import dev.tasuki.workflow.TaskQueues;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
+import io.temporal.client.UpdateOptions;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionMetadata;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowUpdateStage;
+import io.temporal.common.converter.DataConverterException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The calls of Temporal by which starters and workers reach incidents. They throw what Temporal's
+ * client throws. Each may be repeated: incidents count a click once, so updates need no id.
+ */
+public final class IncidentClient {
+  /** Stands for a group that cannot be read; nobody is in it. */
+  private static final String UNREADABLE = "?";
+
+  private final WorkflowClient client;
+
+  public IncidentClient(WorkflowClient client) {
+    this.client = client;
+  }
+
+  /** The only group that may know of a run or an incident; empty for everybody. */
+  public static String restrictedTo(WorkflowExecutionMetadata workflow) {
+    if (!workflow.getWorkflowExecutionInfo().getMemo().containsFields(RunMemo.RESTRICTED)) {
+      return "";
+    }
+    try {
+      return Objects.requireNonNullElse(
+          workflow.getMemo(RunMemo.RESTRICTED, String.class, String.class), UNREADABLE);
+    } catch (DataConverterException | RunbookException e) {
+      return UNREADABLE;
+    }
+  }
+
+  /** What Temporal knows of a workflow without any worker; absent if it has none of this id. */
+  public Optional<WorkflowExecutionMetadata> describe(String workflow) {
+    try {
+      return Optional.of(client.newUntypedWorkflowStub(workflow).describe());
+    } catch (WorkflowNotFoundException e) {
+      return Optional.empty();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  public static boolean isOpen(WorkflowExecutionMetadata workflow) {
+    return workflow.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
+  }
+
+  /** Gives the id. */
+  public String open(Signed<IncidentOrigin> origin) {
+    return client
+        .newUntypedWorkflowStub(
+            IncidentRegister.TYPE,
+            WorkflowOptions.newBuilder()
+                .setWorkflowId(IncidentRegister.ID)
+                .setTaskQueue(TaskQueues.DEFAULT)
+                .setWorkflowIdConflictPolicy(
+                    WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
+                .setStaticSummary("Register of incidents")
+                .build())
+        .executeUpdateWithStart(
+            update(String.class, IncidentRegister.OPEN),
+            new Object[] {origin},
+            new Object[] {IncidentRegister.Listing.NONE});
+  }
+
+  public Answer order(Signed<IncidentRecord> order) {
+    return client
+        .newUntypedWorkflowStub(IncidentWorkflow.idOf(order.body().incident()))
+        .startUpdate(update(Answer.class, IncidentWorkflow.ORDER), order)
+        .getResult();
+  }
+
+  private static <T> UpdateOptions<T> update(Class<T> answer, String name) {
+    return UpdateOptions.newBuilder(answer)
+        .setUpdateName(name)
+        .setWaitForStage(WorkflowUpdateStage.COMPLETED)
+        .build();
+  }
+
+  public IncidentView view(String incident) {
+    return client
+        .newUntypedWorkflowStub(IncidentWorkflow.idOf(incident))
+        .query(IncidentWorkflow.VIEW, IncidentView.class);
+  }
+
+  /** Oldest first. */
+  public List<ListedIncident> listed() {
+    return describe(IncidentRegister.ID).isEmpty()
+        ? List.of()
+        : client
+            .newUntypedWorkflowStub(IncidentRegister.ID)
+            .query(IncidentRegister.LIST, IncidentRegister.Listing.class)
+            .incidents();
+  }
+
+  /** The incident that trouble of this target and service belongs to. Asks no worker. */
+  public Optional<ListedIncident> joinable(String target, String service) {
+    return describe(IncidentRegister.ID)
+        .map(
+            register ->
+                register.<IncidentRegister.Listing>getMemo(
+                    IncidentRegister.JOINABLE,
+                    IncidentRegister.Listing.class,
+                    IncidentRegister.Listing.class))
+        .flatMap(listing -> ListedIncident.of(listing.incidents(), target, service));
+  }
+}

@@ -1,0 +1,202 @@
+package dev.tasuki.coordination;
+
+import static dev.tasuki.coordination.state.PlayedIncident.CHIE;
+import static dev.tasuki.coordination.state.PlayedIncident.HANAKO;
+import static dev.tasuki.coordination.state.PlayedIncident.RUN;
+import static dev.tasuki.coordination.state.PlayedIncident.TARO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentPosted;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.coordination.state.IncidentMachine;
+import dev.tasuki.coordination.state.PlayedIncident;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentEntry;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.ListedIncident;
+import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.namespace.IncidentClient;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Signed;
+import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.workflow.InProcessTemporal;
+import dev.tasuki.workflow.TaskQueues;
+import io.temporal.activity.Activity;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerOptions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The workflows on a server that skips time. Their histories are begun anew very often. */
+@Timeout(180)
+final class LedIncidentTest {
+  private static final SigningKeys KEYS = SigningKeys.make("starter-1");
+  private static final int SHORT_HISTORY = 120;
+
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  private final IncidentClient incidents = new IncidentClient(temporal.getWorkflowClient());
+  private final Worker worker =
+      temporal.newWorker(
+          TaskQueues.DEFAULT,
+          WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(30_000).build());
+  private final List<IncidentNotice> told = new CopyOnWriteArrayList<>();
+  private final List<IncidentEntry> journalled = new CopyOnWriteArrayList<>();
+  private final List<String> executions = new CopyOnWriteArrayList<>();
+  private final List<String> gone = new CopyOnWriteArrayList<>();
+  private final AtomicInteger pagerFailures = new AtomicInteger();
+  private int clicks;
+
+  @BeforeEach
+  void start() {
+    LedIncident.register(worker, KEYS.verifier(), SHORT_HISTORY);
+    worker.registerActivitiesImplementations(new People(), new Chores());
+    temporal.start();
+  }
+
+  private String open(Person opener, IncidentSeverity severity, String restrictedTo, String click) {
+    IncidentOrigin origin =
+        PlayedIncident.origin(opener, PlayedIncident.opening(severity, restrictedTo), click);
+    return incidents.open(
+        opener.equals(RUN) ? Signed.unsigned(origin) : KEYS.signer().sign(origin));
+  }
+
+  private Answer say(String id, Person person, IncidentCommand command) {
+    clicks++;
+    return incidents.order(
+        KEYS.signer()
+            .sign(new IncidentRecord(id, command, person, "click-" + clicks, Instant.EPOCH)));
+  }
+
+  private List<IncidentNotice> told(CallWay way, IncidentNotice.Kind kind) {
+    return told.stream().filter(it -> it.way() == way && it.kind() == kind).toList();
+  }
+
+  @Test
+  void everyDeadlineOfNinetyDaysIsKeptOverManyExecutions() throws Exception {
+    pagerFailures.set(2);
+    String id = open(RUN, IncidentSeverity.SEV2, "", "open");
+    temporal.sleep(Duration.ofMinutes(7));
+    say(id, TARO, new IncidentCommand.Acknowledge());
+    say(id, TARO, new IncidentCommand.SetPhase(IncidentPhase.RESOLVED, ""));
+    say(id, HANAKO, new IncidentCommand.Aware("eu-personal-data", Optional.empty(), ""));
+    Instant opened = incidents.view(id).opened();
+    say(id, HANAKO, new IncidentCommand.Todo("Alert on the pool", "hanako", opened, ""));
+    assertThatThrownBy(() -> say(id, TARO, new IncidentCommand.Close("")))
+        .rootCause()
+        .hasMessageContaining("TSK352")
+        .hasMessageContaining("is not over");
+    gone.add("triage:prod-a:abc");
+    temporal.sleep(Duration.ofDays(2));
+    say(id, HANAKO, new IncidentCommand.Reported("gdpr", "receipt 7"));
+    say(id, TARO, new IncidentCommand.Close(""));
+    temporal.sleep(Duration.ofDays(91));
+
+    IncidentView view = incidents.view(id);
+    assertThat(told(CallWay.PAGER, IncidentNotice.Kind.CALL))
+        .extracting(IncidentNotice::to)
+        .containsExactly(List.of("@duty", "@sre"), List.of("@duty", "@sre", "@backup"));
+    assertThat(told(CallWay.MAIL, IncidentNotice.Kind.DUTY_DUE)).hasSize(2);
+    assertThat(told(CallWay.MAIL, IncidentNotice.Kind.TODO_DUE))
+        .extracting(it -> Duration.between(view.closed().orElseThrow().at(), it.at()).toDays())
+        .containsExactly(7L, 30L, 90L);
+    assertThat(told).extracting(IncidentNotice::key).doesNotHaveDuplicates();
+    assertThat(journalled).isEqualTo(view.log());
+    assertThat(view.channel()).isEqualTo("C1");
+    List<String> all = executions.stream().distinct().toList();
+    assertThat(all).hasSizeGreaterThan(2);
+    for (String execution : all) {
+      worker.replayWorkflowExecution(
+          temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id), execution));
+    }
+    temporal.sleep(IncidentMachine.KEPT);
+    assertThat(incidents.describe(IncidentWorkflow.idOf(id)).filter(IncidentClient::isOpen))
+        .isEmpty();
+  }
+
+  @Test
+  void aClickOpensOneIncidentAndAlertsFindOnlyWhatEverybodyMayKnow() {
+    String first = open(HANAKO, IncidentSeverity.SEV4, "", "one");
+    String secret = open(CHIE, IncidentSeverity.SEV4, "@csirt", "one");
+    assertThat(open(HANAKO, IncidentSeverity.SEV4, "", "one")).isEqualTo(first).endsWith("-0001");
+    assertThat(incidents.listed()).extracting(ListedIncident::id).containsExactly(first, secret);
+    assertThat(incidents.describe(IncidentWorkflow.idOf(secret)).map(IncidentClient::restrictedTo))
+        .contains("@csirt");
+    assertThat(incidents.joinable("prod-a", "checkout").map(ListedIncident::id)).contains(first);
+    assertThat(incidents.joinable("prod-a", "search")).isEmpty();
+    assertThat(incidents.joinable("prod-b", "checkout")).isEmpty();
+    say(first, HANAKO, new IncidentCommand.SetPhase(IncidentPhase.RESOLVED, ""));
+    temporal.sleep(Duration.ofMinutes(1));
+    assertThat(incidents.joinable("prod-a", "checkout")).isEmpty();
+  }
+
+  @Test
+  void whatNoStarterSignedIsRefused() {
+    String id = open(RUN, IncidentSeverity.SEV4, "", "open");
+    IncidentRecord order =
+        new IncidentRecord(id, new IncidentCommand.Acknowledge(), TARO, "c", Instant.EPOCH);
+    assertThatThrownBy(() -> incidents.order(Signed.unsigned(order)))
+        .rootCause()
+        .hasMessageContaining("is not signed");
+    IncidentOrigin origin =
+        PlayedIncident.origin(TARO, PlayedIncident.opening(IncidentSeverity.SEV1, ""), "c");
+    assertThatThrownBy(() -> incidents.open(Signed.unsigned(origin)))
+        .rootCause()
+        .hasMessageContaining("is not signed");
+    assertThat(incidents.view(id).commander()).isEmpty();
+  }
+
+  private final class People implements DynamicActivity {
+    @Override
+    public Object execute(EncodedValues arguments) {
+      executions.add(Activity.getExecutionContext().getInfo().getWorkflowRunId());
+      if (Activity.getExecutionContext()
+          .getInfo()
+          .getActivityType()
+          .equals(ActivityNames.INCIDENT_CARD)) {
+        return new IncidentPosted("C1", new TreeMap<>());
+      }
+      IncidentNotice notice = arguments.get(0, IncidentDelivery.class).notice();
+      if (notice.way() == CallWay.PAGER && pagerFailures.getAndDecrement() > 0) {
+        throw ApplicationFailure.newFailure(
+            "the pager answers 503", RunbookError.TARGET_TRANSIENT.id());
+      }
+      told.add(notice);
+      return new IncidentTold(notice.to(), List.of(), Optional.empty());
+    }
+  }
+
+  private final class Chores implements IncidentChores {
+    @Override
+    public void journal(Entries entries) {
+      journalled.addAll(entries.entries());
+    }
+
+    @Override
+    public Seen look(Wanted wanted) {
+      return new Seen(List.of(), gone);
+    }
+  }
+}

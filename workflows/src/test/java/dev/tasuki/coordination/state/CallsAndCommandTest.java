@@ -1,0 +1,234 @@
+package dev.tasuki.coordination.state;
+
+import static dev.tasuki.coordination.state.PlayedIncident.CHIE;
+import static dev.tasuki.coordination.state.PlayedIncident.HANAKO;
+import static dev.tasuki.coordination.state.PlayedIncident.RUN;
+import static dev.tasuki.coordination.state.PlayedIncident.TARO;
+import static dev.tasuki.coordination.state.PlayedIncident.openedBy;
+import static dev.tasuki.incident.rule.IncidentSeverity.SEV1;
+import static dev.tasuki.incident.rule.IncidentSeverity.SEV2;
+import static dev.tasuki.incident.rule.IncidentSeverity.SEV3;
+import static dev.tasuki.incident.rule.IncidentSeverity.SEV4;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentCommand.Acknowledge;
+import dev.tasuki.incident.IncidentCommand.Deputy;
+import dev.tasuki.incident.IncidentCommand.Fact;
+import dev.tasuki.incident.IncidentCommand.HandOver;
+import dev.tasuki.incident.IncidentCommand.News;
+import dev.tasuki.incident.IncidentCommand.SetPhase;
+import dev.tasuki.incident.IncidentCommand.SetSeverity;
+import dev.tasuki.incident.IncidentCommand.Take;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.record.Person;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class CallsAndCommandTest {
+  private static HandOver to(String person) {
+    return new HandOver(person, "The database fails over", "", "", Optional.empty());
+  }
+
+  private static Fact fact(String text) {
+    return new Fact(text, Optional.empty());
+  }
+
+  @Test
+  void aCallIsRepeatedAndWidenedUntilSomebodyAnswersWhoThenCommands() {
+    PlayedIncident night = openedBy(RUN, SEV2);
+    night.passMinutes(11);
+    assertThat(night.say(TARO, new Acknowledge()).message())
+        .isEqualTo("You command this incident now.");
+    night.passMinutes(10);
+    assertThat(night.sent("pager call"))
+        .containsExactly(
+            "0 pager call @duty,@sre",
+            "5 pager call @duty,@sre,@backup",
+            "10 pager call @duty,@sre,@backup");
+    assertThat(night.sent("call-over")).containsExactly("11 pager call-over @duty,@sre,@backup");
+    assertThat(night.keys).doesNotHaveDuplicates();
+    assertThatThrownBy(() -> night.say(HANAKO, new Acknowledge()))
+        .hasMessageContaining("\"taro\" commands");
+  }
+
+  @Test
+  void aPagerThatWasAwayGetsTheLastRoundOnceAndHoldsUpNoOtherWay() {
+    PlayedIncident night = openedBy(RUN, SEV2);
+    night.down.add(CallWay.PAGER);
+    night.passMinutes(16);
+    night.down.clear();
+    night.passMinutes(1);
+    assertThat(night.sent("slack call")).hasSize(4);
+    assertThat(night.sent("pager call"))
+        .containsExactly("0 pager call @duty,@sre", "17 pager call @duty,@sre,@backup");
+  }
+
+  @Test
+  void roundsThatWereMissedWithoutAWorkerAreOneRound() {
+    PlayedIncident night = openedBy(RUN, SEV1);
+    night.jumpMinutes(60);
+    assertThat(night.sent("phone call"))
+        .containsExactly("0 phone call @duty,@sre", "60 phone call @duty,@sre,@backup");
+  }
+
+  @Test
+  void theAnswerOfTheDutyDoesNotEndTheCallOfTheCsirt() {
+    PlayedIncident night =
+        new PlayedIncident(
+            RUN,
+            new IncidentOpening(
+                "Key leaked", "", List.of(), SEV2, "", true, "", false, Optional.empty()));
+    night.say(HANAKO, new Acknowledge());
+    night.passMinutes(6);
+    assertThat(night.sent("pager call")).endsWith("5 pager call @csirt");
+    night.say(CHIE, new Acknowledge());
+    assertThat(night.view().calls()).isEmpty();
+    assertThat(night.commander()).isEqualTo("hanako");
+  }
+
+  @Test
+  void aKeyOfThePhoneAnswersTheCall() {
+    PlayedIncident night = openedBy(RUN, SEV1);
+    night.down.add(CallWay.PHONE);
+    night.passMinutes(5);
+    night
+        .machine()
+        .told(
+            night.machine().unsent(CallWay.PHONE).orElseThrow(),
+            new IncidentTold(List.of("taro"), List.of("hanako has no phone"), Optional.of("taro")),
+            night.now);
+    assertThat(night.commander()).isEqualTo("taro");
+    assertThat(night.view().calls()).isEmpty();
+    assertThat(night.log()).contains("Not everybody was reached by phone: hanako has no phone");
+  }
+
+  @Test
+  void aRestrictedIncidentCallsAndHearsOnlyItsGroup() {
+    PlayedIncident night = new PlayedIncident(RUN, PlayedIncident.opening(SEV1, "@csirt"));
+    night.passMinutes(30);
+    assertThat(night.sent("call")).isNotEmpty().allMatch(line -> line.endsWith(" @csirt"));
+    assertThatThrownBy(() -> night.say(HANAKO, new Acknowledge()))
+        .hasMessageStartingWith("no incident");
+  }
+
+  @Test
+  void theOldCommanderCommandsUntilTheNewOneHasTaken() {
+    PlayedIncident night = openedBy(HANAKO, SEV2);
+    assertThatThrownBy(() -> night.say(TARO, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(TARO, to("chie")))
+        .hasMessageContaining("only the commander");
+    night.say(HANAKO, to("taro"));
+    night.passMinutes(6);
+    assertThat(night.commander()).isEqualTo("hanako");
+    assertThat(night.sent("call-to-command"))
+        .startsWith("0 slack call-to-command taro")
+        .contains("5 pager call-to-command taro");
+    assertThatThrownBy(() -> night.say(CHIE, new Take(""))).hasMessageContaining("not offered");
+    night.say(TARO, new Take("I wait for the failover"));
+    night.passMinutes(20);
+    assertThat(night.commander()).isEqualTo("taro");
+    assertThat(night.view().handOver()).isEmpty();
+    assertThat(night.sent("news-due")).containsExactly("24 slack news-due taro");
+    assertThatThrownBy(() -> night.say(HANAKO, new SetSeverity(SEV3, "better")))
+        .hasMessageContaining("ask \"taro\"");
+  }
+
+  @Test
+  void newsIsAskedForAtFourFifthsOfTheCadenceAndASilentCommanderIsRelieved() {
+    PlayedIncident night = openedBy(HANAKO, SEV1);
+    night.say(HANAKO, new Deputy("chie"));
+    night.passMinutes(21);
+    assertThat(night.sent("news-due"))
+        .containsExactly("12 slack news-due hanako", "15 slack news-due hanako,chie");
+    assertThat(night.view().handOver()).isEmpty();
+    night.passMinutes(6);
+    assertThat(night.sent("pager call-to-command"))
+        .containsExactly("22 pager call-to-command chie", "27 pager call-to-command chie,@duty");
+    assertThat(night.commander()).isEqualTo("hanako");
+    night.say(CHIE, new Take(""));
+    assertThat(night.commander()).isEqualTo("chie");
+    assertThat(night.view().deputy()).isEmpty();
+  }
+
+  @Test
+  void aSilentCommanderWhoSpeaksAgainKeepsTheCommand() {
+    PlayedIncident night = openedBy(HANAKO, SEV1);
+    night.passMinutes(23);
+    night.say(HANAKO, fact("I was on the phone"));
+    assertThat(night.view().handOver()).isEmpty();
+    assertThatThrownBy(() -> night.say(TARO, new Take(""))).hasMessageContaining("not offered");
+  }
+
+  @Test
+  void afterFourHoursAnotherIsCalledToCommandAndTimeHasRaisedTheSeverity() {
+    PlayedIncident night = openedBy(HANAKO, SEV3);
+    for (int minutes = 0; minutes < 240; minutes += 20) {
+      assertThat(night.view().handOver()).isEmpty();
+      assertThat(night.view().severity()).isEqualTo(minutes < 120 ? SEV3 : SEV2);
+      night.say(HANAKO, new News("We look on", false));
+      night.say(HANAKO, new News("We look on", true));
+      night.passMinutes(20);
+    }
+    assertThat(night.view().handOver().orElseThrow().why()).isEqualTo("too-long");
+    assertThat(night.view().handOver().orElseThrow().situation()).isEqualTo("We look on");
+    night.say(HANAKO, to("hanako"));
+    assertThat(night.view().handOver()).isEmpty();
+    night.passMinutes(119);
+    assertThat(night.view().severity()).isEqualTo(SEV2);
+    night.passMinutes(1);
+    assertThat(night.view().severity()).isEqualTo(SEV1);
+  }
+
+  @Test
+  void anybodyRaisesTheSeverityAndOnlyTheCommanderLowersItWithAReason() {
+    PlayedIncident night = openedBy(new Person("jiro", List.of("@sre")), SEV4);
+    night.say(RUN, new SetSeverity(SEV1, ""));
+    assertThat(night.sent("phone call")).containsExactly("0 phone call @duty");
+    assertThat(night.view().newsDue()).contains(night.now.plus(Duration.ofMinutes(15)));
+    assertThatThrownBy(() -> night.say(RUN, new SetSeverity(SEV2, "calm")))
+        .hasMessageContaining("only the commander");
+    Person jiro = new Person("jiro", List.of("@sre"));
+    assertThatThrownBy(() -> night.say(jiro, new SetSeverity(SEV2, " ")))
+        .hasMessageContaining("needs a reason");
+    night.say(jiro, new SetSeverity(SEV4, "a test of the alert"));
+    assertThat(night.machine().nextDeadline()).isEmpty();
+  }
+
+  @Test
+  void aResolvedIncidentIsQuietAndOneThatComesBackIsNot() {
+    PlayedIncident night = openedBy(HANAKO, SEV2);
+    assertThatThrownBy(() -> night.say(TARO, new SetPhase(IncidentPhase.RESOLVED, "")))
+        .hasMessageContaining("only the commander");
+    night.say(HANAKO, new SetPhase(IncidentPhase.RESOLVED, ""));
+    assertThat(night.machine().nextDeadline()).isEmpty();
+    night.passDays(2);
+    night.say(TARO, new SetPhase(IncidentPhase.INVESTIGATING, "it is back"));
+    assertThat(night.view().severity()).isEqualTo(SEV2);
+    assertThat(night.machine().nextDeadline()).contains(night.now.plus(Duration.ofMinutes(24)));
+  }
+
+  @Test
+  void aClickCountsOnceForEachPerson() {
+    PlayedIncident night = openedBy(RUN, SEV2);
+    assertThat(night.say(HANAKO, new Acknowledge(), "same").counted()).isTrue();
+    assertThat(night.say(HANAKO, new Acknowledge(), "same").counted()).isFalse();
+    assertThat(night.say(TARO, fact("seen"), "same").counted()).isTrue();
+    assertThat(night.log()).containsOnlyOnce("hanako answered the call");
+  }
+
+  @Test
+  void aRunNeitherAnswersCallsNorCommands() {
+    PlayedIncident night = openedBy(RUN, SEV2);
+    for (IncidentCommand command :
+        List.of(new Acknowledge(), new Take(""), new SetPhase(IncidentPhase.RESOLVED, ""))) {
+      assertThatThrownBy(() -> night.say(RUN, command)).hasMessageContaining("only a person");
+    }
+  }
+}
