@@ -48,6 +48,9 @@
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
     <protobuf.version>4.35.1</protobuf.version>
     <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
+    <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
+    <commons-logging.version>1.2</commons-logging.version>
     <openapi-generator.version>7.16.0</openapi-generator.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -228,6 +231,16 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-logging</groupId>
+        <artifactId>commons-logging</artifactId>
+        <version>${commons-logging.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

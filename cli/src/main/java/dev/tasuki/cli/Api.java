@@ -64,6 +64,11 @@ final class Api {
     return send(request, Json.mapper().constructType(type));
   }
 
+  /** What is no JSON, or is passed on as it is. */
+  byte[] bytes(String path) {
+    return exchange(request(path).GET().build()).body();
+  }
+
   /** Text as one segment of a path, or one value of a query. */
   static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
@@ -76,10 +81,10 @@ final class Api {
         .header("Authorization", "Bearer " + token);
   }
 
-  private <T> Reply<T> send(HttpRequest request, JavaType type) {
-    HttpResponse<String> response;
+  private HttpResponse<byte[]> exchange(HttpRequest request) {
+    HttpResponse<byte[]> response;
     try {
-      response = client.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+      response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
     } catch (IOException e) {
       throw unreachable(request, e);
     } catch (InterruptedException e) {
@@ -89,9 +94,14 @@ final class Api {
     if (response.statusCode() / 100 != 2) {
       throw refused(response);
     }
+    return response;
+  }
+
+  private <T> Reply<T> send(HttpRequest request, JavaType type) {
+    HttpResponse<byte[]> response = exchange(request);
+    String body = new String(response.body(), StandardCharsets.UTF_8);
     try {
-      return new Reply<>(
-          Json.mapper().readValue(response.body(), type), response.body(), response.headers());
+      return new Reply<>(Json.mapper().readValue(body, type), body, response.headers());
     } catch (JsonProcessingException e) {
       e.clearLocation();
       throw new CliException(ExitCode.CANNOT_REACH, texts.text("server.other", base), e);
@@ -109,8 +119,8 @@ final class Api {
         e);
   }
 
-  private CliException refused(HttpResponse<String> response) {
-    Optional<ApiProblem> problem = problem(response.body());
+  private CliException refused(HttpResponse<byte[]> response) {
+    Optional<ApiProblem> problem = problem(new String(response.body(), StandardCharsets.UTF_8));
     if (problem.isEmpty()) {
       return new CliException(
           response.statusCode() >= 500 ? ExitCode.CANNOT_REACH : ExitCode.NO,

@@ -74,6 +74,7 @@ import picocli.CommandLine.Spec;
       DenyCommand.class,
       AnswerCommand.class,
       ReviewCommand.class,
+      IncidentGroup.class,
       AuditCommand.class,
       EvidenceCommand.class,
       LocksCommand.class,

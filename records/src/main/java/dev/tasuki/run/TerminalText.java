@@ -11,11 +11,16 @@ public final class TerminalText {
    * characters become {@code U+FFFD}, and beyond 500 characters it is cut.
    */
   public static String line(String text) {
+    return line(text, LONGEST);
+  }
+
+  /** The same, cut beyond so many characters. */
+  public static String line(String text, int longest) {
     StringBuilder clean = new StringBuilder();
     text.codePoints()
-        .limit(LONGEST)
+        .limit(longest)
         .forEach(point -> clean.appendCodePoint(isBlank(point) ? ' ' : shown(point)));
-    if (text.codePointCount(0, text.length()) > LONGEST) {
+    if (text.codePointCount(0, text.length()) > longest) {
       clean.append('…');
     }
     return clean.toString().strip();

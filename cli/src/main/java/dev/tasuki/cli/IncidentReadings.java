@@ -1,0 +1,183 @@
+package dev.tasuki.cli;
+
+import dev.tasuki.incident.IncidentEntry;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.IncidentWords;
+import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incident.text.Wording;
+import dev.tasuki.json.Json;
+import dev.tasuki.run.TerminalText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The commands of {@code tasuki incident} that only read. */
+final class IncidentReadings {
+  private IncidentReadings() {}
+
+  static ExitCode show(Api.Reply<IncidentView> reply, ServerCommand command) {
+    Terminal terminal = command.terminal();
+    terminal.print(
+        command.output == Output.json
+            ? reply.json() + "\n"
+            : IncidentText.of(
+                    reply.value(), terminal.clock().instant(), terminal.language(), terminal.zone())
+                .plain());
+    return ExitCode.DONE;
+  }
+
+  /** A language that a paper can be written in. */
+  enum Language {
+    en,
+    ja
+  }
+
+  /** The options of what is handed on to others; the starter writes it. */
+  static final class Paper {
+    @Option(
+        names = "--language",
+        paramLabel = "en|ja",
+        description = "Left out, that of tasuki.yml.")
+    @Nullable Language language;
+
+    @Option(names = "--pdf", paramLabel = "FILE", description = "Writes it as PDF to this file.")
+    @Nullable Path pdf;
+
+    ExitCode write(String path, List<String> more, ServerCommand command) {
+      List<String> query = new ArrayList<>(more);
+      query.add(
+          "format=" + (pdf != null ? "pdf" : command.output == Output.json ? "json" : "markdown"));
+      if (language != null) {
+        query.add("language=" + language);
+      }
+      byte[] paper = command.api().bytes(path + "?" + String.join("&", query));
+      if (pdf == null) {
+        command
+            .terminal()
+            .out()
+            .print(new String(paper, StandardCharsets.UTF_8).stripTrailing() + "\n");
+        command.terminal().out().flush();
+        return ExitCode.DONE;
+      }
+      try {
+        Files.write(pdf, paper);
+      } catch (IOException e) {
+        throw new CliException(ExitCode.NO, command.text("incident.unwritten", pdf), e);
+      }
+      command.terminal().print(command.text("incident.written", pdf) + "\n");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "list", description = "The open incidents, the newest first.")
+  static final class Listing extends ServerCommand {
+    @Option(names = "--all", description = "Also the closed ones.")
+    boolean all;
+
+    @Override
+    ExitCode execute() {
+      Wording words = new Wording(terminal().language(), terminal().zone());
+      return printList(
+          "incident",
+          api().list(all ? "incidents?all=true" : "incidents", IncidentView.class),
+          (table, one) ->
+              table.row(
+                  TerminalText.line(one.id()),
+                  one.severity().word(),
+                  IncidentWords.phase(one.phase(), terminal().language()),
+                  TerminalText.line(one.commander().map(IncidentView.Said::by).orElse("-")),
+                  time(one.opened()),
+                  TerminalText.line(words.headline(one.opening().drill(), one.opening().title()))));
+    }
+  }
+
+  @Command(name = "show", description = "How an incident stands, and what it waits for.")
+  static final class Show extends OneIncidentCommand {
+    @Override
+    ExitCode execute() {
+      return show(api().get(path(), IncidentView.class), this);
+    }
+  }
+
+  @Command(name = "log", description = "Everything that was said and done in an incident.")
+  static final class Log extends OneIncidentCommand {
+    @Override
+    ExitCode execute() {
+      List<IncidentEntry> log = api().get(path(), IncidentView.class).value().log();
+      Wording words = new Wording(terminal().language(), terminal().zone());
+      terminal()
+          .print(
+              output == Output.json
+                  ? Json.write(log) + "\n"
+                  : log.stream()
+                      .map(entry -> TerminalText.line(words.entry(entry), Integer.MAX_VALUE) + "\n")
+                      .collect(Collectors.joining()));
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(
+      name = "summary",
+      description = "For whoever joins late: what is known, decided and changed.")
+  static final class Summary extends OneIncidentCommand {
+    @Option(names = "--worded", description = "Has the model of tasuki.yml word it as well.")
+    boolean worded;
+
+    @Override
+    ExitCode execute() {
+      String language = terminal().language().getLanguage().equals("ja") ? "ja" : "en";
+      String query =
+          "?language=%s&zone=%s&worded=%s"
+              .formatted(language, Api.encoded(terminal().zone().getId()), worded);
+      Api.Reply<IncidentText> reply = api().get(path() + "/summary" + query, IncidentText.class);
+      terminal().print(output == Output.json ? reply.json() + "\n" : reply.value().plain());
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(name = "report", description = "The report of ten fields, as Markdown, JSON or PDF.")
+  static final class Report extends OneIncidentCommand {
+    @Mixin Paper paper = new Paper();
+
+    @Override
+    ExitCode execute() {
+      return paper.write(path() + "/report", List.of(), this);
+    }
+  }
+
+  @Command(
+      name = "figures",
+      description = "Response times, runs by runbook and load by person; of this quarter.")
+  static final class Figures extends ServerCommand {
+    @Mixin Paper paper = new Paper();
+
+    @Option(
+        names = "--from",
+        paramLabel = "DAY",
+        description = "The first day of another period, such as 2026-10-01.")
+    @Nullable String from;
+
+    @Option(
+        names = "--until",
+        paramLabel = "DAY",
+        description = "The day after its last; left out, three months on.")
+    @Nullable String until;
+
+    @Override
+    ExitCode execute() {
+      List<String> period = new ArrayList<>();
+      Optional.ofNullable(from).ifPresent(day -> period.add("from=" + Api.encoded(day)));
+      Optional.ofNullable(until).ifPresent(day -> period.add("until=" + Api.encoded(day)));
+      return paper.write("incident-figures", period, this);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package dev.tasuki.incident.text;
+
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.run.RunView;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Actions that record something or tell people, and change no system that an incident is about. */
+public final class Bookkeeping {
+  private static final List<String> FAMILIES =
+      List.of("incident.", "ticket.", "people.", "slack.", "pager.", "mail.", "phone.");
+
+  private Bookkeeping() {}
+
+  public static boolean is(String action) {
+    return FAMILIES.stream().anyMatch(action::startsWith);
+  }
+
+  /** The changes of a run without those. */
+  public static Stream<RunView.Change> realChanges(IncidentRun run) {
+    return run.changes().stream().filter(change -> !is(change.action()));
+  }
+}

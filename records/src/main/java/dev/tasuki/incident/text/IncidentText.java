@@ -1,0 +1,68 @@
+package dev.tasuki.incident.text;
+
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.run.TerminalText;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * A text about incidents, the same for terminal, Slack, Markdown and PDF. Each line is one line
+ * without control characters. It is data: whoever puts it into markup escapes it.
+ */
+public record IncidentText(String headline, List<Section> sections) {
+  private static final int LONGEST = 10_000;
+
+  /** What makes emphasis, links, tags, tables or entities within a line; and bare addresses. */
+  private static final Pattern MARKUP =
+      Pattern.compile(
+          "[\\\\`*_\\[\\]<>|~&$]|:(?=//)|(?<=www)\\.|^[-+#=]|(?<=^[0-9]{1,9})[.)](?= |$)");
+
+  public IncidentText {
+    headline = TerminalText.line(headline, LONGEST);
+    sections = sections.stream().filter(section -> !section.lines().isEmpty()).toList();
+  }
+
+  /** Lines under a heading; one without lines is left out. */
+  public record Section(String heading, List<String> lines) {
+    public Section {
+      heading = TerminalText.line(heading, LONGEST);
+      lines =
+          lines.stream()
+              .map(line -> TerminalText.line(line, LONGEST))
+              .filter(line -> !line.isEmpty())
+              .toList();
+    }
+  }
+
+  /** The one text of an incident: how it stands, and what it waits for. */
+  public static IncidentText of(IncidentView view, Instant now, Locale language, ZoneId zone) {
+    return new IncidentStatus(view, now, new Wording(language, zone)).text();
+  }
+
+  /** For a terminal. */
+  public String plain() {
+    StringBuilder text = new StringBuilder(headline).append('\n');
+    for (Section section : sections) {
+      text.append('\n').append(section.heading()).append('\n');
+      section.lines().forEach(line -> text.append("  ").append(line).append('\n'));
+    }
+    return text.toString();
+  }
+
+  /** As a page, in which nothing that people or systems wrote becomes markup. */
+  public String markdown() {
+    StringBuilder text = new StringBuilder("# ").append(escaped(headline)).append('\n');
+    for (Section section : sections) {
+      text.append("\n## ").append(section.heading()).append("\n\n");
+      section.lines().forEach(line -> text.append("- ").append(escaped(line)).append('\n'));
+    }
+    return text.toString();
+  }
+
+  private static String escaped(String line) {
+    return MARKUP.matcher(line).replaceAll("\\\\$0");
+  }
+}

@@ -1,0 +1,165 @@
+package dev.tasuki.incident.report;
+
+import static dev.tasuki.incident.PlayedNight.TOKYO;
+import static dev.tasuki.incident.PlayedNight.minute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.PlayedNight;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.json.Json;
+import dev.tasuki.run.UndoState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class IncidentReportTest {
+  private static IncidentText text(PlayedNight night, Locale language) {
+    return ReportText.of(IncidentReport.of(night.view()), language, TOKYO);
+  }
+
+  private static List<String> lines(IncidentText text, String heading) {
+    return text.sections().stream()
+        .filter(it -> it.heading().equals(heading))
+        .findFirst()
+        .orElseThrow()
+        .lines();
+  }
+
+  @Test
+  void allTenFieldsAreThereAlsoWhereNothingIsKnown() {
+    IncidentText text = text(new PlayedNight(), Locale.JAPANESE);
+    assertThat(text.sections())
+        .extracting(IncidentText.Section::heading)
+        .containsSequence(
+            "1. 発生日時",
+            "2. 検知日時",
+            "3. 原因",
+            "4. 影響範囲",
+            "5. 対応経緯",
+            "6. 所要時間",
+            "7. 復旧内容",
+            "8. 再発防止策",
+            "9. 証跡",
+            "10. 外部・社内への報告履歴");
+    assertThat(lines(text, "3. 原因")).containsExactly("未記入");
+    assertThat(lines(text, "概要").getFirst()).startsWith("ドラフト");
+  }
+
+  @Test
+  void itTellsWhoDecidedWhatWasChangedAndWhatIsLeft() {
+    IncidentText text = text(PlayedNight.whole(), Locale.ENGLISH);
+    assertThat(lines(text, "Overview"))
+        .contains("Commander: ben, from 2026-11-22 02:17 JST to 2026-11-22 02:31 JST");
+    assertThat(lines(text, "Who decided what"))
+        .hasSize(5)
+        .anyMatch(line -> line.contains("aiko approved"));
+    assertThat(lines(text, "What is left to do"))
+        .containsExactly(
+            "Todo 1: Load test before releases (@shop, due on 2026-11-29, ticket OPS-7, open)");
+    assertThat(lines(text, "7. Recovery"))
+        .hasSize(2)
+        .endsWith(
+            "11-22 02:33:00 changed on prod-a: rolls checkout back to revision 41 (approved by aiko)");
+    assertThat(lines(text, "6. Time taken"))
+        .containsExactly(
+            "Occurrence to detection: 10 min",
+            "Call to first answer: 7 min",
+            "Detection to containment: 15 min",
+            "Detection to mitigation: 30 min",
+            "Detection to resolution: 1 h 1 min");
+    assertThat(lines(text, "9. Evidence")).hasSize(2);
+    assertThat(lines(text, "10. Reports outside and inside").getFirst())
+        .contains("card brands", "waived by aiko", "no card data left");
+  }
+
+  @Test
+  void aSignedReportStaysAsItWas() {
+    PlayedNight night = PlayedNight.whole();
+    night.signature =
+        Optional.of(
+            new IncidentView.Signature("aiko", minute(700), night.view().revision(), "sha256:1"));
+    IncidentReport signed = IncidentReport.of(night.view());
+    night.at(700, Kind.SIGNED, "aiko", "18", "").at(900, Kind.TODO_DONE, "ben", "1", "");
+    IncidentView.Prevention todo = night.prevention.removeFirst();
+    night.prevention.add(
+        new IncidentView.Prevention(
+            1,
+            todo.what(),
+            todo.owner(),
+            todo.due(),
+            todo.ticket(),
+            todo.added(),
+            Optional.of(new IncidentView.Said("ben", minute(900), ""))));
+    assertThat(IncidentReport.of(night.view())).isEqualTo(signed);
+    assertThat(Json.read(Json.write(signed), IncidentReport.class)).isEqualTo(signed);
+  }
+
+  @Test
+  void aRelapseCountsAnewAndASkippedPhaseIsReachedWithTheNext() {
+    PlayedNight night =
+        new PlayedNight()
+            .at(10, Kind.PHASE, "ben", "monitoring", "")
+            .at(20, Kind.PHASE, "ben", "mitigating", "")
+            .at(50, Kind.PHASE, "ben", "resolved", "");
+    ResponseTimes times = ResponseTimes.of(night.view());
+    assertThat(times.contain()).contains(Duration.ofMinutes(10));
+    assertThat(times.mitigate()).contains(Duration.ofMinutes(50));
+    assertThat(times.detect()).isEmpty();
+  }
+
+  @Test
+  void figuresLeaveOutDrillsAndOtherPeriods() {
+    PlayedNight failed =
+        new PlayedNight()
+            .at(1, Kind.ACKNOWLEDGED, "ben", "", "")
+            .at(1, Kind.COMMAND_TAKEN, "ben", "", "")
+            .at(11, Kind.PHASE, "ben", "resolved", "");
+    failed.runs.add(
+        PlayedNight.run(
+            "release-rollback:prod-a:bbbbbbbbbb",
+            "execute",
+            "failed",
+            6,
+            UndoState.UNDONE,
+            "approve",
+            "aiko"));
+    failed.runs.add(
+        PlayedNight.run(
+            "release-rollback:prod-a:cccccccccc",
+            "diagnose",
+            "done",
+            6,
+            UndoState.NONE,
+            "approve",
+            "aiko"));
+    PlayedNight drill = PlayedNight.whole();
+    drill.drill = true;
+    List<IncidentView> all = List.of(PlayedNight.whole().view(), failed.view(), drill.view());
+
+    IncidentFigures figures = IncidentFigures.of(all, minute(0), minute(1), minute(20_000), TOKYO);
+
+    assertThat(List.of(figures.incidents(), figures.drills(), figures.todosOverdue()))
+        .containsExactly(2, 1, 1);
+    assertThat(figures.times())
+        .contains(
+            new IncidentFigures.Spread("answer", 2, Duration.ofMinutes(1), Duration.ofMinutes(7)));
+    assertThat(figures.severities())
+        .extracting(IncidentFigures.OfSeverity::severity)
+        .containsExactly(IncidentSeverity.SEV1, IncidentSeverity.SEV2);
+    assertThat(figures.runbooks())
+        .containsExactly(new IncidentFigures.OfRunbook("release-rollback", 3, 2, 1, 1));
+    assertThat(figures.people())
+        .containsExactly(
+            new IncidentFigures.OfPerson("aiko", 1, Duration.ofMinutes(40), 0, 0, 1),
+            new IncidentFigures.OfPerson("ben", 2, Duration.ofMinutes(24), 2, 2, 0));
+    assertThat(FiguresText.of(figures, Locale.JAPANESE, TOKYO).plain())
+        .contains("ben: インシデント 2 件、指揮 24 分");
+    assertThat(IncidentFigures.of(all, minute(-9), minute(0), minute(0), TOKYO).incidents())
+        .isZero();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.tasuki.incident.text;
+
+import static dev.tasuki.incident.PlayedNight.TOKYO;
+import static dev.tasuki.incident.PlayedNight.minute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.IncidentEntry.Kind;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.PlayedNight;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class IncidentTextTest {
+  private static String text(PlayedNight night, int minute, Locale language) {
+    return IncidentText.of(night.view(), minute(minute), language, TOKYO).plain();
+  }
+
+  @Test
+  void itSaysWhoCommandsWhatIsDueAndWhatTheReportLacks() {
+    PlayedNight night =
+        new PlayedNight()
+            .at(7, Kind.COMMAND_TAKEN, "ben", "", "")
+            .at(14, Kind.NEWS, "ben", "", "We roll back");
+    night.offer =
+        Optional.of(
+            new IncidentView.Offer(
+                List.of("aiko"),
+                "offered",
+                minute(20),
+                "Rollback waits",
+                "",
+                "Fail over?",
+                Optional.empty()));
+    assertThat(text(night, 25, Locale.ENGLISH))
+        .isEqualTo(
+            """
+            INC-2026-0142 · SEV2 · investigating · Checkout answers 5xx
+
+            Now
+              Commander: ben, since 2026-11-22 02:17 JST
+              Detected at 2026-11-22 02:10 JST; opened by alert:am
+              Service: checkout
+              Targets: prod-a
+
+            Hand-over
+              Offered to aiko at 2026-11-22 02:30 JST, and not taken yet
+              Situation: Rollback waits
+              Next decision: Fail over?
+
+            News
+              We roll back (ben, 2026-11-22 02:24 JST)
+              Next news by 2026-11-22 02:40 JST
+
+            Closing and report
+              The report lacks: occurred, cause, scope
+            """);
+    assertThat(text(night, 31, Locale.JAPANESE))
+        .contains("指揮者: ben", "【期限超過】続報の期限は 2026-11-22 02:40 JST");
+  }
+
+  @Test
+  void aDrillSaysSoBeforeEverythingElse() {
+    PlayedNight night = new PlayedNight();
+    night.drill = true;
+    assertThat(text(night, 0, Locale.ENGLISH))
+        .startsWith("TRAINING INC-")
+        .contains("nobody has answered yet");
+  }
+
+  @Test
+  void whatPeopleWroteMovesNoCursorAndMakesNoMarkup() {
+    PlayedNight night =
+        new PlayedNight()
+            .at(1, Kind.NEWS, "ben", "", "# all\n\u001b[2J <img src=x> [a](https://b.example) *c*");
+    IncidentText text = IncidentText.of(night.view(), minute(2), Locale.ENGLISH, TOKYO);
+    assertThat(text.plain()).doesNotContain("\u001b").contains("  # all \uFFFD[2J");
+    assertThat(text.markdown())
+        .contains("- \\# all \uFFFD\\[2J \\<img src=x\\> \\[a\\](https\\://b.example) \\*c\\*");
+  }
+
+  @Test
+  void theSummaryRefersToTheLogAndIsBounded() {
+    PlayedNight night = PlayedNight.whole();
+    assertThat(IncidentSummary.of(night.view(), minute(700), Locale.ENGLISH, TOKYO).plain())
+        .contains(
+            "11-22 02:22:00 ben set the severity to SEV1: every payment fails (#7)",
+            "revision 41 (#13)",
+            "Scope: All payments");
+    IntStream.range(0, 100).forEach(i -> night.at(601, Kind.FACT, "ben", "", "sign " + i));
+    assertThat(IncidentSummary.of(night.view(), minute(700), Locale.ENGLISH, TOKYO).plain())
+        .contains("Earlier entries in the log: 95", "sign 99")
+        .doesNotContain("sign 91");
+  }
+}

@@ -1,0 +1,184 @@
+package dev.tasuki.starter.report;
+
+import dev.tasuki.incident.text.IncidentText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.text.BreakIterator;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.apache.fontbox.ttf.CmapLookup;
+import org.apache.fontbox.ttf.TTFParser;
+import org.apache.fontbox.ttf.TrueTypeFont;
+import org.apache.pdfbox.io.RandomAccessReadBuffer;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.PDPageContentStream.AppendMode;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.font.PDType0Font;
+
+/**
+ * A text on A4 pages. The glyphs that it uses are embedded, so that Japanese shows where no
+ * Japanese font is installed. The same text gives the same bytes.
+ */
+public final class ReportPdf {
+  private static final String FONT = "BIZUDPGothic-Regular.ttf";
+
+  /** What Japanese print puts for a character that it has no type for. */
+  private static final int MISSING = '〓';
+
+  private static final PDRectangle PAGE = PDRectangle.A4;
+  private static final float MARGIN = 50;
+  private static final float RIGHT = PAGE.getWidth() - MARGIN;
+  private static final float INDENT = 12;
+  private static final float HEADLINE = 15;
+  private static final float HEADING = 11.5f;
+  private static final float BODY = 9;
+  private static final float FOOT = 7.5f;
+  private static final float LEADING = 1.55f;
+
+  private final PDDocument document;
+  private final PDType0Font font;
+  private final CmapLookup glyphs;
+  private final List<List<Placed>> pages = new ArrayList<>();
+  private float height;
+
+  /** A piece of text at its place; a heading has a rule under it. */
+  private record Placed(String text, float size, float x, float y, boolean ruled) {}
+
+  private ReportPdf(PDDocument document, TrueTypeFont face) throws IOException {
+    // Ligatures would be searched and copied as other characters.
+    face.setEnableGsub(false);
+    this.document = document;
+    this.font = PDType0Font.load(document, face, true);
+    this.glyphs = face.getUnicodeCmapLookup();
+  }
+
+  /**
+   * The file.
+   *
+   * @param foot stands on every page, beside its number
+   */
+  public static byte[] of(IncidentText text, String foot, Locale language) {
+    try (InputStream file =
+            Objects.requireNonNull(ReportPdf.class.getResourceAsStream(FONT), FONT);
+        TrueTypeFont face = new TTFParser().parse(new RandomAccessReadBuffer(file));
+        PDDocument document = new PDDocument()) {
+      ReportPdf pdf = new ReportPdf(document, face);
+      pdf.layOut(text);
+      pdf.draw(foot);
+      document.getDocumentInformation().setTitle(text.headline());
+      document.getDocumentCatalog().setLanguage(language.getLanguage());
+      document.setDocumentId((long) text.hashCode());
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      document.save(bytes);
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the PDF cannot be made", e);
+    }
+  }
+
+  private void layOut(IncidentText text) throws IOException {
+    for (String line : wrapped(text.headline(), HEADLINE, RIGHT - MARGIN)) {
+      place(line, HEADLINE, MARGIN, false);
+    }
+    for (IncidentText.Section section : text.sections()) {
+      height -= HEADING;
+      makeRoom((HEADING + 3 * BODY) * LEADING);
+      place(shown(section.heading()), HEADING, MARGIN, true);
+      height -= BODY / 2;
+      for (String item : section.lines()) {
+        makeRoom(BODY * LEADING);
+        pages.getLast().add(new Placed("・", BODY, MARGIN + 2, height - BODY * LEADING, false));
+        for (String line : wrapped(item, BODY, RIGHT - MARGIN - INDENT)) {
+          place(line, BODY, MARGIN + INDENT, false);
+        }
+      }
+    }
+  }
+
+  private void makeRoom(float needed) {
+    if (height - needed < MARGIN) {
+      pages.add(new ArrayList<>());
+      height = PAGE.getHeight() - MARGIN;
+    }
+  }
+
+  private void place(String line, float size, float x, boolean ruled) {
+    makeRoom(size * LEADING);
+    height -= size * LEADING;
+    pages.getLast().add(new Placed(line, size, x, height, ruled));
+  }
+
+  /** Broken where the language allows it, and anywhere within a word that is wider than a line. */
+  private List<String> wrapped(String whole, float size, float room) throws IOException {
+    String text = shown(whole);
+    BreakIterator breaks = BreakIterator.getLineInstance(Locale.JAPANESE);
+    breaks.setText(text);
+    List<String> lines = new ArrayList<>();
+    int begin = 0;
+    float width = 0;
+    for (int at = 0; at < text.length(); ) {
+      int next = text.offsetByCodePoints(at, 1);
+      width += width(text.substring(at, next), size);
+      if (width > room && text.charAt(at) != ' ' && at > begin) {
+        int allowed = breaks.preceding(at + 1);
+        int end = allowed > begin ? allowed : at;
+        lines.add(text.substring(begin, end).stripTrailing());
+        begin = end;
+        next = end;
+        width = 0;
+      }
+      at = next;
+    }
+    lines.add(text.substring(begin));
+    return lines;
+  }
+
+  private float width(String text, float size) throws IOException {
+    return font.getStringWidth(text) / 1_000 * size;
+  }
+
+  private String shown(String text) {
+    StringBuilder shown = new StringBuilder();
+    Normalizer.normalize(text, Normalizer.Form.NFC)
+        .codePoints()
+        .forEach(point -> shown.appendCodePoint(glyphs.getGlyphId(point) == 0 ? MISSING : point));
+    return shown.toString();
+  }
+
+  private void draw(String foot) throws IOException {
+    for (int i = 0; i < pages.size(); i++) {
+      PDPage page = new PDPage(PAGE);
+      document.addPage(page);
+      String number = (i + 1) + "/" + pages.size();
+      try (PDPageContentStream out =
+          new PDPageContentStream(document, page, AppendMode.OVERWRITE, true)) {
+        for (Placed placed : pages.get(i)) {
+          draw(placed, out);
+        }
+        draw(new Placed(shown(foot), FOOT, MARGIN, MARGIN / 2, false), out);
+        draw(new Placed(number, FOOT, RIGHT - width(number, FOOT), MARGIN / 2, false), out);
+      }
+    }
+  }
+
+  private void draw(Placed placed, PDPageContentStream out) throws IOException {
+    out.beginText();
+    out.setFont(font, placed.size());
+    out.newLineAtOffset(placed.x(), placed.y());
+    out.showText(placed.text());
+    out.endText();
+    if (placed.ruled()) {
+      out.setLineWidth(0.5f);
+      out.moveTo(MARGIN, placed.y() - 4);
+      out.lineTo(RIGHT, placed.y() - 4);
+      out.stroke();
+    }
+  }
+}

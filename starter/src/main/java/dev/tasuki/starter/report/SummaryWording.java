@@ -1,0 +1,142 @@
+package dev.tasuki.starter.report;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.tasuki.configuration.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.SecretReference;
+import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incident.text.IncidentText.Section;
+import dev.tasuki.incident.text.Wording;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.TerminalText;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Has a model word a summary. Its text is put above the summary under a label, and nowhere else: no
+ * log, run or decision ever reads it. Whatever goes wrong, the summary itself is given.
+ */
+public final class SummaryWording {
+  private static final Duration ANSWER = Duration.ofSeconds(25);
+  private static final long LARGEST_BYTES = 200_000;
+  private static final int LINES = 12;
+  private static final int LINE = 600;
+  private static final Pattern REFERENCE = Pattern.compile("#([0-9]+)");
+  private static final Pattern NUMBERED = Pattern.compile("#([0-9]+)[)）]$");
+
+  private final Optional<SummaryModel> model;
+  private final Function<SecretReference, String> secrets;
+
+  public SummaryWording(Optional<SummaryModel> model, Function<SecretReference, String> secrets) {
+    this.model = model;
+    this.secrets = secrets;
+  }
+
+  /** The summary, under the model's wording or under the reason why there is none. */
+  public IncidentText worded(IncidentText summary, boolean restricted, Wording words) {
+    Section first =
+        model.isEmpty() || restricted
+            ? without(words, restricted ? "restricted" : "none", "")
+            : ask(model.get(), summary, words);
+    return new IncidentText(
+        summary.headline(), Stream.concat(Stream.of(first), summary.sections().stream()).toList());
+  }
+
+  private Section ask(SummaryModel asked, IncidentText summary, Wording words) {
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    try {
+      // The timeout of a request ends with the headers; this one holds for the body too.
+      HttpResponse<String> answer =
+          http.sendAsync(
+                  request(asked, summary, words),
+                  HttpResponse.BodyHandlers.limiting(
+                      HttpResponse.BodyHandlers.ofString(), LARGEST_BYTES))
+              .get(ANSWER.toSeconds(), TimeUnit.SECONDS);
+      if (answer.statusCode() != 200) {
+        return without(words, "failed", "HTTP " + answer.statusCode());
+      }
+      List<String> lines =
+          Json.mapper()
+              .readTree(answer.body())
+              .at("/choices/0/message/content")
+              .asText()
+              .lines()
+              .map(line -> TerminalText.line(line, LINE))
+              .filter(line -> !line.isEmpty())
+              .limit(LINES)
+              .toList();
+      return restsOn(summary, lines)
+          ? new Section(words.text("summary.worded", asked.name()), lines)
+          : without(words, "unfounded", "");
+    } catch (RunbookException e) {
+      return without(words, "failed", e.error().id());
+    } catch (ExecutionException
+        | TimeoutException
+        | JsonProcessingException
+        | IllegalArgumentException e) {
+      // Only the kind is told: a message may quote the token or the answer.
+      return without(
+          words, "failed", Objects.requireNonNullElse(e.getCause(), e).getClass().getSimpleName());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the starter is being stopped", e);
+    } finally {
+      http.shutdownNow();
+    }
+  }
+
+  private HttpRequest request(SummaryModel asked, IncidentText summary, Wording words) {
+    Map<String, Object> body =
+        Map.of(
+            "model", asked.name(),
+            "messages",
+                List.of(
+                    Map.of("role", "system", "content", words.text("summary.prompt")),
+                    Map.of("role", "user", "content", summary.plain())));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(asked.api() + "/chat/completions"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(Json.write(body)));
+    asked
+        .token()
+        .ifPresent(token -> request.header("Authorization", "Bearer " + secrets.apply(token)));
+    return request.build();
+  }
+
+  /** Each line names an entry, and none that the model was not given. */
+  private static boolean restsOn(IncidentText summary, List<String> lines) {
+    Set<String> given =
+        summary.sections().stream()
+            .flatMap(section -> section.lines().stream())
+            .flatMap(line -> numbers(NUMBERED, line).stream())
+            .collect(Collectors.toSet());
+    return !lines.isEmpty()
+        && lines.stream()
+            .map(line -> numbers(REFERENCE, line))
+            .allMatch(cited -> !cited.isEmpty() && given.containsAll(cited));
+  }
+
+  private static List<String> numbers(Pattern pattern, String line) {
+    return pattern.matcher(line).results().map(found -> found.group(1)).toList();
+  }
+
+  private static Section without(Wording words, String why, String detail) {
+    return words.section(
+        "summary.unworded", Stream.of(words.text("summary.unworded." + why, detail)));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.tasuki.starter.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.text.IncidentText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSName;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDResources;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.text.TextPosition;
+import org.junit.jupiter.api.Test;
+
+class ReportPdfTest {
+  private static final String LONG = "決済サービスで障害が発生し、髙橋さんが切り戻しを承認しました。".repeat(10) + "x".repeat(300);
+  private static final IncidentText TEXT =
+      new IncidentText(
+          "障害報告書 INC-2026-0142 · office",
+          List.of(
+              new IncidentText.Section("3. 原因", List.of(LONG, "no glyph: 🔥")),
+              new IncidentText.Section(
+                  "5. 対応経緯", IntStream.range(0, 80).mapToObj(i -> "記録 " + i).toList())));
+
+  @Test
+  void everyCharacterIsOnAPageInAnEmbeddedFont() throws IOException {
+    List<Float> rightEdges = new ArrayList<>();
+    PDFTextStripper reader =
+        new PDFTextStripper() {
+          @Override
+          protected void processTextPosition(TextPosition character) {
+            rightEdges.add(character.getEndX());
+            super.processTextPosition(character);
+          }
+        };
+    try (PDDocument read = Loader.loadPDF(ReportPdf.of(TEXT, "INC-2026-0142", Locale.JAPANESE))) {
+      assertThat(reader.getText(read).replace("\n", ""))
+          .contains("障害報告書 INC-2026-0142 · office", LONG, "no glyph: 〓", "記録 79", "2/2");
+      assertThat(Collections.max(rightEdges)).isBetween(530f, 550f);
+      PDResources resources = read.getPage(0).getResources();
+      assertThat(resources.getFontNames()).isNotEmpty();
+      for (COSName font : resources.getFontNames()) {
+        assertThat(resources.getFont(font).isEmbedded()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void theSameTextGivesTheSameSmallFile() {
+    assertThat(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
+        .isEqualTo(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
+        .hasSizeLessThan(200_000);
+  }
+}
