@@ -108,6 +108,8 @@ public final class ConfigurationReader {
     Keys keys = in.section("keys", KeysReader::keys);
     ZoneId zone = in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC);
     People people = in.section("people", section -> PeopleReader.people(section, zone));
+    Optional<Path> evidence =
+        in.section("evidence", store -> store.value("folder", ValueForms::path));
     TasukiConfiguration read =
         new TasukiConfiguration(
             in.section("temporal", ConfigurationReader::temporal),
@@ -124,9 +126,11 @@ public final class ConfigurationReader {
             ChannelsReader.alerts(in),
             in.section("worker", ConfigurationReader::worker),
             starter,
-            in.section("evidence", evidence -> evidence.value("folder", ValueForms::path)),
+            evidence,
             keys,
-            in.optional("journal", journal -> JournalSettingsReader.journal(journal, keys, digest)),
+            in.optional(
+                "journal",
+                journal -> JournalSettingsReader.journal(journal, keys, evidence, digest)),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             bundled

@@ -11,6 +11,7 @@ import java.util.SortedMap;
  * @param signing absent where it is only read
  * @param verifying public keys of its writers by id, in base64; none of them is a starter's
  * @param holds whether runs wait while the store is away
+ * @param spool folder in which entries wait for the store; absent: they wait in memory
  * @param fileDigest of the text of this tasuki.yml
  */
 public record JournalSettings(
@@ -18,6 +19,7 @@ public record JournalSettings(
     Optional<Keys.Signing> signing,
     SortedMap<String, String> verifying,
     boolean holds,
+    Optional<Path> spool,
     String fileDigest) {
   public JournalSettings {
     verifying = TasukiConfiguration.sorted(verifying);

@@ -1,6 +1,7 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.problem.Place;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class JournalSettingsReader {
 
   private JournalSettingsReader() {}
 
-  static JournalSettings journal(Binder in, Keys keys, String fileDigest) {
+  static JournalSettings journal(Binder in, Keys keys, Optional<Path> evidence, String fileDigest) {
     List<JournalSettings.Location> stores = new ArrayList<>();
     in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
     in.optional("s3", JournalSettingsReader::s3).ifPresent(stores::add);
@@ -51,6 +52,8 @@ final class JournalSettingsReader {
         in.yaml()
             .word("when-away", new TreeMap<>(Map.of("hold", true, "go-on", false)))
             .orElse(true),
+        in.value("spool", ValueForms::path)
+            .or(() -> evidence.map(folder -> folder.resolve("journal-spool"))),
         fileDigest);
   }
 

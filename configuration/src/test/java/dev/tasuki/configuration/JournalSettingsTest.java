@@ -6,6 +6,7 @@ import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,19 @@ final class JournalSettingsTest {
                 .orElseThrow()
                 .holds())
         .isFalse();
+  }
+
+  @Test
+  void theSpoolLiesInThePayloadStoreUnlessTheFileNamesAnother() throws IOException {
+    assertThat(spool("journal: { folder: j }")).isEmpty();
+    assertThat(spool("evidence: { folder: e }\njournal: { folder: j }"))
+        .contains(file.resolveSibling("e/journal-spool"));
+    assertThat(spool("evidence: { folder: e }\njournal: { folder: j, spool: s }"))
+        .contains(file.resolveSibling("s"));
+  }
+
+  private Optional<Path> spool(String text) throws IOException {
+    return read(text).configuration().orElseThrow().journal().orElseThrow().spool();
   }
 
   @Test

@@ -42,12 +42,21 @@ public interface Journal extends AutoCloseable {
   }
 
   /**
-   * For what has happened already. Never blocks: the entry waits in memory while the store is away.
+   * For what has happened already. Never blocks: the entry waits in the spool while the store is
+   * away.
    *
    * @return done once it is stored, or at once where tasuki.yml says to go on; failed if too many
    *     wait
    */
   CompletableFuture<Void> report(JournalEntry entry);
+
+  /**
+   * As {@link #report}, before somebody is told that it is done. Returns when the entry would
+   * outlive this process, or after two seconds; never fails.
+   */
+  default void keep(JournalEntry entry) {
+    var _ = report(entry);
+  }
 
   /** Stores a large text once under its digest, before any later entry. */
   default void attach(String digest, Supplier<String> text) {}

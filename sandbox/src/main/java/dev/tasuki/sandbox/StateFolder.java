@@ -121,9 +121,12 @@ final class StateFolder implements AutoCloseable {
   private String journal() {
     SigningKeys keys = SigningKeys.make("journal");
     secret("journal-key", keys.privateText());
-    return "journal: { folder: %s, signing: { id: journal, key: %s }, verifying: [{ id: journal, public: \"%s\" }] }\n"
+    return "journal: { folder: %s, spool: %s, signing: { id: journal, key: %s }, verifying: [{ id: journal, public: \"%s\" }] }\n"
         .formatted(
-            Json.write(file("journal").toString()), reference("journal-key"), keys.publicText());
+            Json.write(file("journal").toString()),
+            Json.write(file("journal-spool").toString()),
+            reference("journal-key"),
+            keys.publicText());
   }
 
   /** Writes a kubeconfig that only its owner reads, and says where it is. */

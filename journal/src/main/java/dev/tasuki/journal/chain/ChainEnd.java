@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /**
@@ -26,11 +27,16 @@ final class ChainEnd {
   private final ChainedJournal.Writer writer;
   private final String publicKey;
 
-  /** Id of an entry → who wrote it. */
-  private final SequencedMap<String, String> recent = new LinkedHashMap<>();
+  private record Seen(String writer, long segment) {}
 
-  private Optional<SignedHead> last = Optional.empty();
+  /** By the id of an entry. */
+  private final SequencedMap<String, Seen> recent = new LinkedHashMap<>();
+
+  private volatile Optional<SignedHead> last = Optional.empty();
   private long endAtStart;
+
+  /** Ids up to this segment may be missing from {@link #recent}. */
+  private long forgottenThrough;
 
   ChainEnd(JournalStore store, ChainedJournal.Writer writer) {
     this.store = store;
@@ -42,6 +48,11 @@ final class ChainEnd {
     return last;
   }
 
+  /** Of the last segment seen, if any. Any thread may ask. */
+  OptionalLong seen() {
+    return last.isEmpty() ? OptionalLong.empty() : OptionalLong.of(number());
+  }
+
   long number() {
     return last.map(signed -> signed.head().segment()).orElse(0L);
   }
@@ -50,8 +61,8 @@ final class ChainEnd {
   void follow() throws IOException {
     if (last.isEmpty()) {
       endAtStart = store.lastSegment();
-      ReadAhead.segments(store, Math.max(1, endAtStart - SEGMENTS_READ_AT_START + 1), endAtStart)
-          .forEach(this::check);
+      forgottenThrough = Math.max(0, endAtStart - SEGMENTS_READ_AT_START);
+      ReadAhead.segments(store, forgottenThrough + 1, endAtStart).forEach(this::check);
     } else if (!stillThere(last.get())) {
       throw JournalSegment.damaged("segment %d was removed or replaced".formatted(number()));
     }
@@ -87,17 +98,21 @@ final class ChainEnd {
 
   private void accept(SignedHead signed) {
     last = Optional.of(signed);
-    signed.head().entries().forEach(item -> recent.put(item.id(), signed.head().writer()));
+    Seen seen = new Seen(signed.head().writer(), signed.head().segment());
+    signed.head().entries().forEach(item -> recent.put(item.id(), seen));
     while (recent.size() > IDS_REMEMBERED) {
-      recent.pollFirstEntry();
+      forgottenThrough = Math.max(forgottenThrough, recent.pollFirstEntry().getValue().segment());
     }
   }
 
   /**
    * Stores those that are not there yet, and tells each of them. May be repeated after a failure.
+   *
+   * @param spooled all that others may have stored from the spool, among these entries or not
    */
-  void store(List<WaitingEntry> entries) throws IOException {
+  void store(List<WaitingEntry> entries, Collection<WaitingEntry> spooled) throws IOException {
     follow();
+    settle(spooled);
     for (var open = unstored(entries); !open.isEmpty(); open = unstored(entries)) {
       JournalSegment segment = next(open);
       long wanted = number() + 1;
@@ -112,12 +127,28 @@ final class ChainEnd {
     }
   }
 
+  private void settle(Collection<WaitingEntry> spooled) throws IOException {
+    if (spooled.isEmpty()) {
+      return;
+    }
+    List<WaitingEntry> open = spooled.stream().filter(entry -> !isStored(entry)).toList();
+    new LookBack(store, writer.trusted()).settle(open, forgottenThrough);
+    open.forEach(entry -> entry.absentThrough = OptionalLong.of(number()));
+  }
+
+  /** Tells it if it is among the recent ones. Also true of one that nobody wants any more. */
+  private boolean isStored(WaitingEntry entry) {
+    Seen seen = recent.get(entry.id);
+    if (seen != null) {
+      entry.stored.complete(entry.sent && writer.name().equals(seen.writer()));
+    }
+    return entry.stored.isDone();
+  }
+
   private Collection<WaitingEntry> unstored(List<WaitingEntry> entries) {
     Map<String, WaitingEntry> open = new LinkedHashMap<>();
     for (WaitingEntry entry : entries) {
-      if (recent.containsKey(entry.id)) {
-        entry.stored.complete(entry.sent && writer.name().equals(recent.get(entry.id)));
-      } else if (!entry.stored.isDone()) {
+      if (!isStored(entry)) {
         open.putIfAbsent(entry.id, entry);
       }
     }

@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.signature.LineKey;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -25,12 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The journal of one process. One thread stores all that waits as one segment, and tries until it
- * succeeds.
+ * succeeds. What has happened anyway waits in the spool meanwhile.
  */
 public final class ChainedJournal implements Journal {
   private static final Logger LOG = LoggerFactory.getLogger(ChainedJournal.class);
@@ -39,6 +41,8 @@ public final class ChainedJournal implements Journal {
   private static final int MOST_IN_SEGMENT = 500;
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+
+  private static final Duration SPOOL_PATIENCE = Duration.ofSeconds(2);
 
   /**
    * Who writes.
@@ -67,21 +71,34 @@ public final class ChainedJournal implements Journal {
   private final Set<String> attached = ConcurrentHashMap.newKeySet();
   private final Map<String, String> files = new ConcurrentHashMap<>();
   private final AtomicLong dropped = new AtomicLong();
+  private final Optional<JournalSpool> spool;
   private final Thread thread;
   private volatile Optional<Outage> outage = Optional.empty();
   private volatile CompletableFuture<Boolean> newest = CompletableFuture.completedFuture(true);
+  private volatile CompletableFuture<Boolean> newestKept = newest;
   private volatile boolean closed;
 
   /** The store's work under way, which may hang without failing. */
   private volatile Optional<Outage> unanswered = Optional.empty();
 
-  /** Begins at once; the store need not be there. It is closed with this journal. */
+  /** Without a spool. */
   public ChainedJournal(JournalStore store, Writer writer) {
+    this(store, writer, Optional.empty());
+  }
+
+  /**
+   * Begins at once; the store need not be there. It is closed with this journal.
+   *
+   * @param spoolFolder without one, entries wait in memory only
+   */
+  public ChainedJournal(JournalStore store, Writer writer, Optional<Path> spoolFolder) {
     this.store = store;
     this.writer = writer;
     this.end = new ChainEnd(store, writer);
     this.upkeep = new JournalUpkeep(store);
+    this.spool = spoolFolder.map(folder -> new JournalSpool(folder, writer, new Spooling()));
     this.thread = Thread.ofPlatform().name("tasuki-journal").daemon().start(this::work);
+    spool.ifPresent(it -> await(it.start(), System.nanoTime() + writer.patience().toNanos()));
   }
 
   @Override
@@ -101,33 +118,57 @@ public final class ChainedJournal implements Journal {
     if (writer.holds() && deadline - System.nanoTime() <= 0) {
       throw unreachable();
     }
-    List<CompletableFuture<Boolean>> all =
-        entries.stream().map(entry -> queue(entry, !writer.holds())).toList();
-    if (all.stream().allMatch(stored -> await(stored, deadline))) {
-      return all.stream().allMatch(CompletableFuture::resultNow);
+    List<WaitingEntry> all = entries.stream().map(entry -> queue(entry, !writer.holds())).toList();
+    if (all.stream().allMatch(one -> await(one.stored, deadline))) {
+      return all.stream().allMatch(one -> one.stored.resultNow());
     }
     if (writer.holds()) {
-      all.forEach(stored -> stored.cancel(false));
+      all.forEach(one -> one.stored.cancel(false));
       throw unreachable();
     }
+    // Only now: had another process stored it from the spool, it would have counted as a repeat.
+    all.forEach(this::toSpool);
+    awaitKept(all);
     return true;
   }
 
   @Override
   public CompletableFuture<Void> report(JournalEntry entry) {
-    CompletableFuture<Boolean> stored = queue(entry, true);
-    return writer.holds() ? CompletableFuture.allOf(stored) : CompletableFuture.allOf();
+    WaitingEntry one = queue(entry, true);
+    toSpool(one);
+    return writer.holds() ? CompletableFuture.allOf(one.stored) : CompletableFuture.allOf();
   }
 
-  private CompletableFuture<Boolean> queue(JournalEntry entry, boolean happensAnyway) {
-    WaitingEntry one = new WaitingEntry(entry);
+  @Override
+  public void keep(JournalEntry entry) {
+    WaitingEntry one = queue(entry, true);
+    toSpool(one);
+    awaitKept(List.of(one));
+  }
+
+  private void toSpool(WaitingEntry one) {
+    if (!one.stored.isDone()) {
+      newestKept = one.kept;
+      spool.ifPresent(it -> it.add(one));
+    }
+  }
+
+  private void awaitKept(List<WaitingEntry> all) {
+    if (spool.isPresent()) {
+      long deadline = System.nanoTime() + SPOOL_PATIENCE.toNanos();
+      all.forEach(one -> await(one.kept, deadline));
+    }
+  }
+
+  private WaitingEntry queue(JournalEntry entry, boolean happensAnyway) {
+    WaitingEntry one = new WaitingEntry(entry, writer.clock().instant(), end.seen());
     if (waiting.offer(one)) {
       newest = one.stored;
     } else {
       dropped.addAndGet(happensAnyway ? 1 : 0);
       one.stored.completeExceptionally(unreachable());
     }
-    return one.stored;
+    return one;
   }
 
   private static boolean await(CompletableFuture<Boolean> stored, long deadlineNanos) {
@@ -209,7 +250,7 @@ public final class ChainedJournal implements Journal {
         attached.add(file.getKey());
         files.remove(file.getKey());
       }
-      end.store(batch);
+      end.store(batch, spool.map(JournalSpool::entries).orElse(List.of()));
       end.last().ifPresent(upkeep::reached);
       outage.ifPresent(_ -> LOG.info("the journal is written again"));
       outage = Optional.empty();
@@ -234,22 +275,52 @@ public final class ChainedJournal implements Journal {
     }
   }
 
-  /** Gives what waits a few seconds to be stored. */
+  private final class Spooling implements JournalSpool.Owner {
+    @Override
+    public boolean storeIsAway() {
+      return away().isPresent();
+    }
+
+    @Override
+    public Map<String, String> filesOf(WaitingEntry entry) {
+      return files.entrySet().stream()
+          .filter(file -> entry.json.contains(file.getKey()))
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public boolean takeOver(WaitingEntry entry, Map<String, String> named) {
+      named.forEach((digest, text) -> attach(digest, () -> text));
+      return waiting.offer(entry);
+    }
+
+    @Override
+    public void note(JournalEntry entry) {
+      var _ = report(entry);
+    }
+  }
+
+  /** Gives what waits a few seconds to be stored, and leaves the rest in the spool. */
   @Override
   public void close() {
-    if (!await(newest, System.nanoTime() + writer.patience().toNanos())) {
-      LOG.error(
-          "{}: the process ends before all its entries are in the journal",
-          RunbookError.JOURNAL_UNREACHABLE.id());
-    }
+    boolean allStored = await(newest, System.nanoTime() + writer.patience().toNanos());
     closed = true;
     thread.interrupt();
     try {
+      if (spool.isPresent()) {
+        spool.get().finish(writer.patience().plus(SPOOL_PATIENCE));
+      }
       if (thread.join(writer.patience())) {
         upkeep.finish(writer.patience());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+    if (!allStored) {
+      LOG.error(
+          "{}: the process ends before all its entries are in the journal; {}",
+          RunbookError.JOURNAL_UNREACHABLE.id(),
+          spool.isPresent() && newestKept.isDone() ? "they wait in the spool" : "they are lost");
     }
     store.close();
   }

@@ -10,6 +10,7 @@ import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,18 +44,29 @@ public final class JournalCheckup implements Checkup {
     try (JournalStore store = Journals.store(settings.location(), secrets)) {
       var _ = Journals.key(settings, secrets);
       long last = store.lastSegment();
-      return last == 0
-          ? Optional.empty()
-          : JournalSegment.read(store, last)
-              .signed()
-              .flaws(Optional.empty(), settings.verifying().values())
-              .stream()
-              .findFirst();
+      List<String> flaws =
+          last == 0
+              ? List.of()
+              : JournalSegment.read(store, last)
+                  .signed()
+                  .flaws(Optional.empty(), settings.verifying().values());
+      return flaws.stream().findFirst().or(() -> withoutSpool(settings));
     } catch (IOException e) {
       return Optional.of("the journal cannot be read: " + e);
     } catch (RunbookException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  private static Optional<String> withoutSpool(JournalSettings settings) {
+    return settings
+            .spool()
+            .filter(
+                spool -> Files.isWritable(Files.exists(spool) ? spool : spool.resolveSibling("")))
+            .isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "entries can be lost while the store is away: name a folder that can be written as journal.spool or evidence.folder");
   }
 
   @Override

@@ -55,15 +55,15 @@ public final class Journals {
             settings.holds(),
             PATIENCE,
             clock);
-    Journal journal = new ChainedJournal(store(settings.location(), secrets), writer);
-    var _ =
-        journal.report(
-            JournalEntry.of(
-                "configuration",
-                clock.instant(),
-                "",
-                name + " " + settings.fileDigest(),
-                details(configuration, settings)));
+    Journal journal =
+        new ChainedJournal(store(settings.location(), secrets), writer, settings.spool());
+    journal.keep(
+        JournalEntry.of(
+            "configuration",
+            clock.instant(),
+            "",
+            name + " " + settings.fileDigest(),
+            details(configuration, settings)));
     return journal;
   }
 

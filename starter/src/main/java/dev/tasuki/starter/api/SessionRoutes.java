@@ -49,14 +49,13 @@ final class SessionRoutes {
         logins.begin(
             SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))
                 .orElseThrow());
-    var _ =
-        journal.report(
-            JournalEntry.of(
-                "session",
-                clock.instant(),
-                session.person(),
-                "login",
-                Map.of("expires", session.expires().toString())));
+    journal.keep(
+        JournalEntry.of(
+            "session",
+            clock.instant(),
+            session.person(),
+            "login",
+            Map.of("expires", session.expires().toString())));
     return HttpResponse.ok(session).header(HttpHeaders.CACHE_CONTROL, "no-store");
   }
 }

@@ -16,8 +16,8 @@ public final class StarterJournal {
   private StarterJournal() {}
 
   /**
-   * A signer that gives out no order of a person before the journal has it. Only stopping does not
-   * wait.
+   * A signer that gives out no order of a person before the journal has it. Stopping waits only for
+   * the spool.
    */
   public static Signer recording(Signer signer, Verifier keys, Journal journal) {
     return signer.recordedBy(
@@ -26,7 +26,7 @@ public final class StarterJournal {
                 .ifPresent(
                     entry -> {
                       if (stops(signed.body())) {
-                        var _ = journal.report(entry);
+                        journal.keep(entry);
                       } else {
                         journal.append(entry);
                       }

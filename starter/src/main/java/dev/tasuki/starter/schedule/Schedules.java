@@ -123,15 +123,14 @@ public final class Schedules {
       if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
         throw unknown(request.id());
       }
-      var _ =
-          journal.report(
-              JournalEntry.of(
-                      "schedule",
-                      clock.instant(),
-                      person.name(),
-                      request.paused() ? "pause" : "resume",
-                      Map.of("schedule", one.id(), "reason", reason))
-                  .about("", one.runbook(), one.target(), ""));
+      journal.keep(
+          JournalEntry.of(
+                  "schedule",
+                  clock.instant(),
+                  person.name(),
+                  request.paused() ? "pause" : "resume",
+                  Map.of("schedule", one.id(), "reason", reason))
+              .about("", one.runbook(), one.target(), ""));
       return new Answer(
           true,
           request.paused()
