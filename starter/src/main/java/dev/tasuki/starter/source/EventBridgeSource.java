@@ -24,28 +24,29 @@ final class EventBridgeSource implements AlertSource {
       return HealthSource.alert(event);
     }
     PostedJson detail = event.at("/detail");
-    // A cost anomaly is sent again, as a new event, while it grows.
-    String anomaly = source.equals("aws.ce") ? detail.text("/anomalyId") : "";
-    return new AlertBuilder(
-            "eventbridge",
-            type,
-            anomaly.isEmpty() ? event.required("/id") : anomaly,
-            event.time("/time"))
+    if (source.equals(ConfigCompliance.SOURCE) && type.equals(ConfigCompliance.TYPE)) {
+      return ConfigCompliance.alert(detail);
+    }
+    if (source.equals(CostAnomalies.SOURCE) && type.equals(CostAnomalies.TYPE)) {
+      return CostAnomalies.alert(
+          detail, event.required("/account"), event.text("/region"), event.time("/time"));
+    }
+    boolean eks = source.equals("aws.eks");
+    // EKS marks the copies of one event by an id of its own.
+    String id = eks && detail.has("/eventId") ? "/detail/eventId" : "/id";
+    return new AlertBuilder("eventbridge", type, event.required(id), event.time("/time"))
         .oneEpisode()
         .atAws(event.required("/account"), event.text("/region"), event.texts("/resources"))
         .label("source", source)
         .label("eventName", detail.text("/eventName"))
         .label("eventSource", detail.text("/eventSource"))
         .label("severity", detail.text("/severity"))
-        .label(
-            "cluster",
-            source.equals("aws.eks") || !source.startsWith("aws.")
-                ? detail.text("/clusterName")
-                : "")
+        .label("cluster", eks || !source.startsWith("aws.") ? detail.text("/clusterName") : "")
+        .label("namespace", eks ? detail.text("/podNamespace") : "")
+        .label("pod", eks ? detail.text("/podName") : "")
         .annotation(
             "summary",
-            detail.text("/Message", "/message", "/title", "/eventName", "/configRuleName"))
-        .link(detail.text("/anomalyDetailsLink"))
+            detail.text("/Message", "/message", "/title", "/eventName", "/evictErrorMessage"))
         .detail(detail);
   }
 

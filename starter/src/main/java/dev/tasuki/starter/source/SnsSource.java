@@ -62,11 +62,18 @@ final class SnsSource implements AlertSource {
       return AlertBatch.of(plain.annotation("summary", text));
     }
     PostedJson json = message.json();
-    return AlertBatch.of(ofAws(json, topic.region()).orElseGet(() -> plain.detail(json)));
+    return AlertBatch.of(ofAws(json, topic.region(), sent).orElseGet(() -> plain.detail(json)));
   }
 
-  /** An alarm or an event; empty for any other message. */
-  static Optional<AlertBuilder> ofAws(PostedJson message, String region) {
+  /** An alarm, an event, or the detail of one that its service publishes too; else empty. */
+  static Optional<AlertBuilder> ofAws(PostedJson message, String region, Instant sent) {
+    if (message.text("/messageType").equals("ComplianceChangeNotification")) {
+      return Optional.of(ConfigCompliance.alert(message));
+    }
+    if (message.has("/anomalyId") && message.has("/monitorArn")) {
+      return Optional.of(
+          CostAnomalies.alert(message, message.required("/accountId"), region, sent));
+    }
     if (message.has("/AlarmName")) {
       return Optional.of(CloudWatchAlarms.ofMessage(message, region));
     }

@@ -16,7 +16,7 @@ record SqsSource(Function<String, AlertSource> sources) implements AlertSource {
     return post.settings()
         .content()
         .map(name -> sources.apply(name).read(post))
-        .or(() -> SnsSource.ofAws(message, "").map(AlertBatch::of))
+        .or(() -> SnsSource.ofAws(message, "", post.received()).map(AlertBatch::of))
         .orElseThrow(
             () ->
                 PostedJson.unreadable(

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.checkup.AlertsCheckup;
 import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.AlertSettings;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.Secrets;
@@ -29,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,18 @@ final class AlertSourcesTest {
                     new TreeMap<>())
                 .seen(NOW)
                 .keySet());
+  }
+
+  @Test
+  void everySourceThatIsWrittenIsListed() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/tasuki/starter/source"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .filteredOn(name -> name.endsWith("Source.java") && !name.equals("AlertSource.java"))
+          .containsExactlyInAnyOrderElementsOf(
+              AlertSettings.SOURCES.stream()
+                  .map(name -> SamplePosts.SOURCES.named(name).getClass().getSimpleName() + ".java")
+                  .toList());
+    }
   }
 
   @Test
