@@ -58,7 +58,8 @@ final class AuditCommand extends JournalCommand {
           "configuration",
           "bundle",
           "outage",
-          "dropped");
+          "dropped",
+          "forged");
 
   /** Printed at once, so that a year needs little memory. */
   private static final int ROWS = 10_000;
