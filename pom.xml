@@ -52,6 +52,7 @@
     <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
     <commons-logging.version>1.2</commons-logging.version>
     <openapi-generator.version>7.16.0</openapi-generator.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -241,6 +242,16 @@
         <groupId>commons-logging</groupId>
         <artifactId>commons-logging</artifactId>
         <version>${commons-logging.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

@@ -58,6 +58,7 @@ import picocli.CommandLine.Spec;
       TestCommand.class,
       FmtCommand.class,
       NewCommand.class,
+      ImportCommand.class,
       KeysCommand.class,
       SlackCommand.class,
       BundleCommand.class,

@@ -1,0 +1,50 @@
+package dev.tasuki.cli.importer.command;
+
+/** Takes back what word processors and Japanese input methods do to a command. */
+final class ShellCharacters {
+  private static final int FULL_WIDTH_OFFSET = '！' - '!';
+
+  private ShellCharacters() {}
+
+  /** What stands in quotes or in a comment stays as it is. */
+  static String mended(String text) {
+    StringBuilder mended = new StringBuilder();
+    char quote = 0;
+    boolean curly = false;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      char plain = plain(c);
+      boolean begins =
+          mended.isEmpty() || Character.isWhitespace(mended.charAt(mended.length() - 1));
+      if (c == '\\' && quote != '\'' && quote != '\n' && i + 1 < text.length()) {
+        i++;
+        mended.append(c).append(text.charAt(i));
+      } else if (quote != 0) {
+        boolean closes = c == quote || (curly && plain == quote);
+        mended.append(closes ? quote : c);
+        quote = closes ? 0 : quote;
+      } else if (begins && (c == '–' || c == '—')) {
+        // A dash stands for one hyphen before a single letter, and for two before a word.
+        String next = text.substring(i + 1, Math.min(text.length(), i + 3));
+        mended.append(next.matches("(?s)[A-Za-z]{2}") ? "--" : "-");
+      } else {
+        boolean yen =
+            (c == '¥' || c == '￥') && (i + 1 == text.length() || text.charAt(i + 1) == '\n');
+        mended.append(yen ? '\\' : plain);
+        curly = plain != c;
+        quote = plain == '"' || plain == '\'' ? plain : begins && plain == '#' ? '\n' : 0;
+      }
+    }
+    return mended.toString();
+  }
+
+  private static char plain(char c) {
+    return switch (c) {
+      case '\u3000', '\u00A0', '\u202F' -> ' ';
+      case '“', '”' -> '"';
+      case '‘', '’' -> '\'';
+      case '−', '‐', '‑' -> '-';
+      default -> c >= '！' && c <= '～' ? (char) (c - FULL_WIDTH_OFFSET) : c;
+    };
+  }
+}

@@ -1,0 +1,23 @@
+package dev.tasuki.cli.importer.draft;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** What the checker has found in earlier drafts of one file, so that the next one avoids it. */
+public final class CheckerObjections {
+  /** Origin → why it cannot be an action. */
+  final Map<Integer, String> refused = new HashMap<>();
+
+  /** Origins whose task cannot read the values that it names. */
+  final Set<Integer> unfilled = new HashSet<>();
+
+  /** Parameter → why it is declared by its type alone. */
+  final Map<String, String> unbounded = new HashMap<>();
+
+  /** Parameter → why its pattern is left out, which is tried first. */
+  final Map<String, String> withoutPattern = new HashMap<>();
+
+  boolean waitMissing;
+}

@@ -1,0 +1,243 @@
+package dev.tasuki.cli.importer.draft;
+
+import static dev.tasuki.cli.importer.draft.DraftStep.map;
+
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.message.Messages;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Makes the steps of one draft, and gives each change its gate and its undo. */
+public final class Draft {
+  private static final int MOST_ORIGINS = 400;
+
+  /** A task takes 2,000 characters, with the values that are filled in. */
+  private static final int TASK_LENGTH = 1500;
+
+  private static final Pattern EXAMPLE =
+      Pattern.compile(
+          "(?i)[\\w.-]{0,40}(xxx|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
+
+  private final Messages texts;
+  private final String owner;
+  private final DraftParameters parameters = new DraftParameters();
+  private final Set<String> ids = new HashSet<>();
+  private int origins;
+
+  final CheckerObjections objections;
+
+  public Draft(Locale language, String owner, CheckerObjections objections) {
+    this.texts = texts(language);
+    this.owner = owner;
+    this.objections = objections;
+  }
+
+  /** All texts of the import. */
+  public static Messages texts(Locale language) {
+    return Messages.of(Draft.class, language);
+  }
+
+  public String text(String key, Object... words) {
+    return texts.text(key, words);
+  }
+
+  public String reason(NotUnderstoodException why) {
+    return why.in(texts);
+  }
+
+  public String owner() {
+    return owner;
+  }
+
+  Locale language() {
+    return texts.language();
+  }
+
+  public DraftParameters parameters() {
+    return parameters;
+  }
+
+  /** An id that no other step has. */
+  public String id(String wanted) {
+    String id = DraftParameters.free(wanted, "step", ids);
+    ids.add(id);
+    return id;
+  }
+
+  public int nextOrigin() {
+    origins++;
+    return origins;
+  }
+
+  /** Whether there is more than one runbook can hold. */
+  public boolean overfull() {
+    return origins > MOST_ORIGINS;
+  }
+
+  /**
+   * Call it before actions are made of an origin.
+   *
+   * @throws NotUnderstoodException if the checker refused them in an earlier draft
+   */
+  public void requireAccepted(DraftOrigin origin) {
+    String refusal = objections.refused.get(origin.number());
+    if (refusal != null) {
+      throw new NotUnderstoodException("why.checker", refusal.replaceFirst("[.。]$", ""));
+    }
+  }
+
+  /** The steps that do what the origin does, with all that the checker asks of a change. */
+  public List<DraftStep> actions(DraftOrigin origin, List<DraftStep> given) {
+    if (!DraftText.masked(origin.filled()).equals(origin.filled())) {
+      throw new NotUnderstoodException("why.secret");
+    }
+    List<DraftStep> steps = new ArrayList<>(given);
+    List<DraftStep> changes = steps.stream().filter(DraftStep::changes).toList();
+    DraftStep main = changes.isEmpty() ? steps.getFirst() : changes.getLast();
+    String title = title(origin);
+    changes.forEach(change -> protect(change, steps));
+    steps.forEach(step -> step.origin = origin.number());
+    if (!changes.isEmpty()) {
+      String gate = text("gate", title, called(main));
+      if (changes.size() > 1) {
+        main = new DraftStep().set("id", id(main.id() + "-all")).set("steps", List.copyOf(steps));
+        main.origin = origin.number();
+        steps.clear();
+        steps.add(main);
+      }
+      main.set("gate", gate);
+    }
+    main.set("title", title);
+    // The document has it for a person to see; an answer that nothing reads would be lost.
+    steps.stream()
+        .filter(step -> changes.isEmpty() && step.keys.containsKey("action"))
+        .filter(step -> !step.waits() && !step.keys.containsKey("keep"))
+        .forEach(step -> step.set("evidence", title));
+    Matcher example = EXAMPLE.matcher(origin.filled().replaceAll("\uE000[^\uE001]*\uE001", " "));
+    if (example.find()) {
+      main.decide(text("todo.example", example.group()));
+    }
+    steps
+        .getFirst()
+        .commentFirst(List.of(origin.place() + ": " + DraftText.line(origin.written(), 300)));
+    return steps;
+  }
+
+  private static String title(DraftOrigin origin) {
+    String title = origin.title().isBlank() ? origin.written() : origin.title();
+    return DraftText.line(DraftText.masked(title), 100);
+  }
+
+  private static String called(DraftStep change) {
+    Map<String, Object> with = change.with();
+    return with.containsKey("operation")
+        ? with.get("service") + " " + with.get("operation")
+        : change.keys.get("action") + (with.containsKey("op") ? " " + with.get("op") : "");
+  }
+
+  private void protect(DraftStep change, List<DraftStep> steps) {
+    ContractFacts facts = change.facts().orElseThrow();
+    if (facts.inverse() instanceof Inverse.Unknown) {
+      change.set("undo", map("none", text("undo.open"))).decide(text("todo.undo"));
+    }
+    if (facts.risk().atLeast(Risk.IRREVERSIBLE)
+        && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
+      DraftStep read = standIn(change.id() + "-evidence", false);
+      read.set("evidence", text("evidence.caller")).decide(text("todo.evidence"));
+      if (change.keys.containsKey("target")) {
+        read.set("target", change.keys.get("target"));
+      }
+      steps.addFirst(read);
+    }
+  }
+
+  /** A read that works anywhere, where the checker needs one and the file names none. */
+  DraftStep standIn(String id, boolean onCluster) {
+    return onCluster
+        ? DraftStep.action(id(id), "kubernetes.health", map("endpoint", "readyz"))
+        : DraftStep.action(
+            id(id), "aws.call", map("service", "sts", "operation", "GetCallerIdentity"));
+  }
+
+  /**
+   * Tasks for a person: several if the text is too long for one, and then the last has the fields.
+   *
+   * @param why it is no action; empty if nobody would expect one
+   * @param gated whether it may change something
+   * @param fields what the person fills in: name → what it is
+   */
+  public List<DraftStep> byHand(
+      DraftOrigin origin, String why, boolean gated, Map<String, Object> fields) {
+    String whole =
+        objections.unfilled.contains(origin.number()) ? origin.written() : origin.filled();
+    String masked = DraftText.masked(whole);
+    String title = title(origin);
+    List<String> parts = parts(masked.strip());
+    List<DraftStep> tasks = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i++) {
+      Map<String, Object> with = map("text", parts.get(i), "who", List.of(owner));
+      if (i == parts.size() - 1 && !fields.isEmpty()) {
+        with.put("fields", fields);
+      }
+      DraftStep task = DraftStep.action(id("byHand"), DraftStep.TASK, with);
+      task.origin = origin.number();
+      task.set("title", parts.size() == 1 ? title : text("part", title, i + 1, parts.size()));
+      tasks.add(
+          gated
+              ? task.set("gate", text("gate.hand", title))
+              : task.set("undo", map("none", text("undo.reads"))));
+    }
+    DraftStep first = tasks.getFirst().comment(origin.place());
+    if (!why.isEmpty()) {
+      first.decide(text("todo.hand", why));
+    }
+    if (!masked.equals(whole)) {
+      first.decide(text("todo.masked"));
+    }
+    return tasks;
+  }
+
+  /** Cut at the ends of lines where that is possible, and never within an expression. */
+  private static List<String> parts(String text) {
+    List<String> parts = new ArrayList<>();
+    int at = 0;
+    while (text.length() - at > TASK_LENGTH) {
+      int end = text.lastIndexOf('\n', at + TASK_LENGTH);
+      if (end <= at) {
+        end = at + TASK_LENGTH;
+        int open = text.lastIndexOf(DraftText.OPEN, end);
+        if (open > at && text.indexOf(DraftText.CLOSE, open) >= end) {
+          end = open;
+        } else if (Character.isLowSurrogate(text.charAt(end))) {
+          end--;
+        }
+      }
+      parts.add(text.substring(at, end));
+      at = text.charAt(end) == '\n' ? end + 1 : end;
+    }
+    parts.add(text.substring(at));
+    return parts.stream().filter(part -> !part.isBlank()).toList();
+  }
+
+  /** A question to the owners, with these fields. */
+  public DraftStep ask(String id, String question, Map<String, Object> fields) {
+    Map<String, Object> ask = map("text", question, "who", List.of(owner));
+    if (!fields.isEmpty()) {
+      ask.put("fields", fields);
+    }
+    return new DraftStep().set("id", id(id)).set("ask", ask);
+  }
+
+  /** The text that stands for what was filled in at a task. */
+  public static String field(DraftStep task, String name) {
+    return DraftText.of("steps." + task.id() + ".fields." + name);
+  }
+}

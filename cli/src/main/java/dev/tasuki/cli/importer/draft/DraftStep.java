@@ -1,0 +1,115 @@
+package dev.tasuki.cli.importer.draft;
+
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.StandardCatalogue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** One step of a draft, with the comments and open decisions that stand above it. */
+public final class DraftStep {
+  static final String TASK = "people.task";
+
+  final Map<String, Object> keys = new LinkedHashMap<>();
+  final List<String> comments = new ArrayList<>();
+  final List<String> decisions = new ArrayList<>();
+
+  /** The number of the command that it came from; 0 if it came from none. */
+  int origin;
+
+  /** An expression that is written without {@code ${}}. */
+  public record Condition(String text) {}
+
+  /** Names and values, one after the other; a value that is an empty text is left out. */
+  public static Map<String, Object> map(Object... namesAndValues) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      if (!"".equals(namesAndValues[i + 1])) {
+        map.put((String) namesAndValues[i], namesAndValues[i + 1]);
+      }
+    }
+    return map;
+  }
+
+  public static DraftStep action(String id, String action, Map<String, Object> with) {
+    return new DraftStep().set("id", id).set("action", action).set("with", with);
+  }
+
+  public DraftStep set(String key, Object value) {
+    keys.put(key, value);
+    return this;
+  }
+
+  public DraftStep until(String condition, String within) {
+    return set("until", new Condition(condition)).set("within", within);
+  }
+
+  /** Marks something that a person has to decide. */
+  public DraftStep decide(String what) {
+    decisions.add(what);
+    return this;
+  }
+
+  public DraftStep comment(String text) {
+    comments.add(text);
+    return this;
+  }
+
+  /** Puts these above all comments that it has. */
+  public void commentFirst(List<String> texts) {
+    comments.addAll(0, texts);
+  }
+
+  public String id() {
+    return String.valueOf(keys.getOrDefault("id", ""));
+  }
+
+  /** Its action and inputs, to compare it with another. */
+  public List<Object> call() {
+    return List.of(keys.getOrDefault("action", ""), with());
+  }
+
+  boolean isTask() {
+    return TASK.equals(keys.get("action"));
+  }
+
+  /** Whether it is an action other than a task, and changes something. */
+  public boolean changes() {
+    return !isTask() && facts().filter(facts -> facts.risk().changes()).isPresent();
+  }
+
+  boolean waits() {
+    return keys.containsKey("until") || with().containsKey("waiter");
+  }
+
+  Map<String, Object> with() {
+    Map<String, Object> with = new LinkedHashMap<>();
+    if (keys.get("with") instanceof Map<?, ?> given) {
+      given.forEach((name, value) -> with.put(name.toString(), value));
+    }
+    return with;
+  }
+
+  /** Empty also for a call that the catalogue refuses; the checker says why. */
+  Optional<ContractFacts> facts() {
+    return StandardCatalogue.get()
+        .find(String.valueOf(keys.get("action")))
+        .map(contract -> contract.choose(new TreeMap<>(with())))
+        .filter(ContractFacts.class::isInstance)
+        .map(ContractFacts.class::cast);
+  }
+
+  /** All steps in a tree of maps, lists and steps, in the order of the file. */
+  static Stream<DraftStep> in(Object tree) {
+    return switch (tree) {
+      case DraftStep step -> Stream.concat(Stream.of(step), in(step.keys));
+      case Map<?, ?> map -> map.values().stream().flatMap(DraftStep::in);
+      case List<?> list -> list.stream().flatMap(DraftStep::in);
+      default -> Stream.empty();
+    };
+  }
+}

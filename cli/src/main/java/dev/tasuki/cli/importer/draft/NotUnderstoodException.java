@@ -1,0 +1,25 @@
+package dev.tasuki.cli.importer.draft;
+
+import dev.tasuki.message.Messages;
+
+/** Why something is no action, or a file no draft: a key of this package's texts, and its words. */
+public final class NotUnderstoodException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final String key;
+  private final String[] words;
+
+  public NotUnderstoodException(String key, String... words) {
+    super(key, null, false, false);
+    this.key = key;
+    this.words = words.clone();
+  }
+
+  public String in(Messages texts) {
+    Object[] shown = new Object[words.length];
+    for (int i = 0; i < words.length; i++) {
+      shown[i] = DraftText.line(DraftText.masked(DraftText.readable(words[i])), 300);
+    }
+    return texts.text(key, shown);
+  }
+}

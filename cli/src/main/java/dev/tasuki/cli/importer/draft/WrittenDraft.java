@@ -1,0 +1,206 @@
+package dev.tasuki.cli.importer.draft;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.Problem;
+import dev.tasuki.problem.ProblemText;
+import dev.tasuki.problem.RunbookError;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** A draft as the text of a runbook, and the way back from a problem in it to its cause. */
+public final class WrittenDraft {
+  private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.(\\w+)");
+
+  private final Draft draft;
+  private final DraftYaml yaml = new DraftYaml();
+  private final TreeMap<Integer, String> parameterLines = new TreeMap<>();
+  private final List<DraftStep> all;
+  private final String text;
+
+  /**
+   * Writes it.
+   *
+   * @param source name of the imported file
+   */
+  public WrittenDraft(Draft draft, DraftBody body, String id, String source) {
+    this.draft = draft;
+    List<DraftStep> steps = new ArrayList<>(body.steps());
+    all = DraftStep.in(steps).toList();
+    boolean cluster = !actions("kubernetes.").isEmpty();
+    String target = cluster ? "cluster" : actions("aws.").isEmpty() ? "none" : "account";
+    markUnverified();
+    if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
+      steps.add(
+          draft.standIn("effect", cluster).until("true", "1m").decide(draft.text("todo.standIn")));
+      steps.add(draft.ask("confirm", draft.text("ask.effect"), Map.of()));
+    }
+    yaml.comment("", draft.text("head", DraftText.line(source, 200)));
+    yaml.decision("", draft.text("todo.top", draft.owner()));
+    body.decisions().forEach(one -> yaml.decision("", one));
+    onlyTarget(actions(cluster ? "kubernetes." : "aws.")).ifPresent(one -> yaml.decision("", one));
+    yaml.entry("", "runbook", id);
+    yaml.entry("", "title", body.title().isBlank() ? id : prose(body.title(), 100));
+    yaml.entry("", "category", "imported");
+    yaml.entry("", "owner", draft.owner());
+    if (!body.summary().isBlank()) {
+      yaml.entry("", "summary", prose(body.summary(), 500));
+    }
+    yaml.entry("", "target", target);
+    if (all.stream().anyMatch(step -> step.keys.containsKey("gate"))) {
+      yaml.entry("", "lock", id);
+    }
+    DraftYaml trial = new DraftYaml();
+    trial.entry("", "steps", steps);
+    String uses = trial.text().replaceAll("(?m)^\\x20*#\\x20(?!.*\\$\\{params).*$", "");
+    Set<String> numbers = parameters(uses);
+    yaml.entry("", "steps", steps);
+    if (!body.after().isEmpty()) {
+      yaml.line("");
+      body.after().forEach(one -> yaml.comment("", one));
+    }
+    String written = yaml.text();
+    for (String name : numbers) {
+      written = written.replace("${int(params." + name + ")}", "${params." + name + "}");
+    }
+    text = written;
+  }
+
+  private static String prose(String text, int most) {
+    return DraftText.line(DraftText.masked(text), most);
+  }
+
+  private List<DraftStep> actions(String prefix) {
+    return all.stream()
+        .filter(step -> String.valueOf(step.keys.get("action")).startsWith(prefix))
+        .toList();
+  }
+
+  private static boolean disrupts(DraftStep step) {
+    return step.facts().filter(facts -> facts.risk().atLeast(Risk.DISRUPTIVE)).isPresent();
+  }
+
+  /** The checker takes any later wait for the effect of a change; a person should know better. */
+  private void markUnverified() {
+    Optional<DraftStep> open = Optional.empty();
+    for (DraftStep step : all) {
+      if (step.changes()) {
+        open.ifPresent(change -> change.decide(draft.text("todo.verify")));
+        open = Optional.of(step).filter(WrittenDraft::disrupts);
+      } else if (step.waits()) {
+        open = Optional.empty();
+      }
+    }
+    open.ifPresent(change -> change.decide(draft.text("todo.verify")));
+  }
+
+  /** If all work on one named cluster or account, that is the run's target, and no parameter. */
+  private Optional<String> onlyTarget(List<DraftStep> actions) {
+    List<Object> targets =
+        actions.stream().map(step -> step.keys.getOrDefault("target", "")).distinct().toList();
+    if (targets.size() != 1) {
+      return Optional.empty();
+    }
+    return DraftText.whole(targets.getFirst().toString())
+        .map(expression -> draft.parameters().byName.get(expression.replace("params.", "")))
+        .map(
+            definition -> {
+              actions.forEach(step -> step.keys.remove("target"));
+              return draft.text("todo.target", definition.getOrDefault("description", ""));
+            });
+  }
+
+  /** Writes those that are read, and gives those that are only read as numbers, and so are ones. */
+  private Set<String> parameters(String uses) {
+    Set<String> read = new HashSet<>();
+    PARAMETER.matcher(uses).results().forEach(one -> read.add(one.group(1)));
+    Set<String> numbers = new HashSet<>();
+    for (Map.Entry<String, Map<String, Object>> one : draft.parameters().byName.entrySet()) {
+      String name = one.getKey();
+      if (!read.contains(name)) {
+        continue;
+      }
+      if (parameterLines.isEmpty()) {
+        yaml.line("parameters:");
+      }
+      Map<String, Object> definition = new LinkedHashMap<>(one.getValue());
+      String refusal = draft.objections.unbounded.get(name);
+      String pattern = draft.objections.withoutPattern.get(name);
+      if (pattern != null) {
+        definition.remove("pattern");
+        yaml.decision("  ", draft.text("todo.pattern", pattern));
+      }
+      if (refusal != null) {
+        definition.keySet().retainAll(Set.of("type", "of"));
+        yaml.decision("  ", draft.text("todo.parameter", refusal));
+      }
+      if (uses.contains("${int(params." + name + ")}")
+          && !uses.contains("\"${params." + name + "}\"")
+          && Set.of("type", "description", "default").containsAll(definition.keySet())
+          && definition.getOrDefault("default", "0").toString().matches("[0-9]{1,18}")) {
+        numbers.add(name);
+        definition.put("type", "int");
+        definition.computeIfPresent("default", (_, value) -> Long.valueOf(value.toString()));
+      }
+      parameterLines.put(yaml.nextLine(), name);
+      yaml.entry("  ", name, definition);
+    }
+    return numbers;
+  }
+
+  public String text() {
+    return text;
+  }
+
+  public long actions() {
+    return all.stream().filter(step -> step.keys.containsKey("action")).count() - tasks();
+  }
+
+  public long tasks() {
+    return all.stream().filter(DraftStep::isTask).count();
+  }
+
+  /** The open decisions, by their line. */
+  public Map<Integer, String> decisions() {
+    Map<Integer, String> decisions = new TreeMap<>();
+    List<String> lines = text.lines().map(String::strip).toList();
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).startsWith(DraftYaml.MARK)) {
+        decisions.put(i + 1, lines.get(i).substring(DraftYaml.MARK.length()));
+      }
+    }
+    return decisions;
+  }
+
+  /** Notes an error of this text for the next draft; false if that would come out the same. */
+  public boolean learn(Problem error) {
+    CheckerObjections objections = draft.objections;
+    if (error.code() == RunbookError.VERIFY_MISSING) {
+      boolean news = !objections.waitMissing;
+      objections.waitMissing = true;
+      return news;
+    }
+    String why = ProblemText.in(error.message(), draft.language());
+    Optional<DraftStep> step = yaml.stepAt(error.place().line());
+    if (step.isEmpty()) {
+      Map.Entry<Integer, String> parameter = parameterLines.floorEntry(error.place().line());
+      if (parameter == null) {
+        return false;
+      }
+      String name = parameter.getValue();
+      boolean patterned =
+          draft.parameters().byName.getOrDefault(name, Map.of()).containsKey("pattern");
+      return (patterned && objections.withoutPattern.putIfAbsent(name, why) == null)
+          || objections.unbounded.putIfAbsent(name, why) == null;
+    }
+    return step.get().isTask()
+        ? objections.unfilled.add(step.get().origin)
+        : objections.refused.putIfAbsent(step.get().origin, why) == null;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.tasuki.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ImporterTest {
+  private static String draft(String name, String text) {
+    DocumentText document =
+        DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
+    Importer.Imported imported = Importer.draft(document, name, "draft", "@sre", Locale.ENGLISH);
+    assertThat(imported.errors()).as(imported.draft().text()).isEmpty();
+    return imported.draft().text();
+  }
+
+  /**
+   * Each case is a code block, then lines with + that its draft has, and with - that it has not.
+   */
+  static Stream<String> cases() throws IOException {
+    return Stream.of(
+        Files.readString(Path.of("src/test/resources/import/lines.txt")).split("\n\n"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aLineBecomesWhatItsCaseSays(String text) {
+    List<String> expected = text.lines().filter(line -> line.matches("[-+] .*")).toList();
+    String block =
+        String.join("\n", text.lines().filter(line -> !expected.contains(line)).toList());
+    String draft = draft("a.md", "```sh\n" + block + "\n```\n");
+    // Comments repeat the line itself; they prove nothing.
+    String meant = draft.replaceAll("(?m)^ *#(?! TODO).*$", "").replaceAll("\\s+", " ");
+    assertThat(expected).isNotEmpty();
+    for (String line : expected) {
+      if (line.startsWith("+")) {
+        assertThat(meant).contains(line.substring(2));
+      } else {
+        assertThat(meant).doesNotContain(line.substring(2));
+      }
+    }
+  }
+
+  @Test
+  void aCredentialIsNowhereInTheDraft() {
+    String draft =
+        draft(
+            "a.md",
+            """
+            Log in with password=hunter2
+
+            ```sh
+            export API_TOKEN="hunter2"
+            aws rds modify-db-instance --db-instance-identifier a --master-user-password hunter2
+            curl -H "Authorization: Bearer hunter2" https://me:hunter2@host.test/
+            ```
+            """);
+    assertThat(draft).doesNotContain("hunter2").contains("--master-user-password ***");
+  }
+
+  @Test
+  void nothingThatADocumentSaysBecomesAnExpression() {
+    String draft =
+        draft(
+            "a.md",
+            "# ${run.id}\n\n    kubectl annotate node a --overwrite 'b=${run.id} \uE000now\uE001'\n");
+    assertThat(draft).contains("title: \"$${run.id}\"", "b: \"$${run.id} now\"");
+  }
+
+  @Test
+  void aLongScriptIsDividedAndLosesNoLine() {
+    String script = "./step.sh <region> with some more words\n".repeat(100);
+    String draft = draft("a.md", "```sh\n" + script + "```\n");
+    assertThat(draft.lines().filter(line -> line.matches(" +\\./step.sh \\$\\{params.region} .*")))
+        .hasSize(100);
+  }
+
+  @Test
+  void anAutomationAsTheCliPrintsItIsReadWithItsTypes() {
+    String content =
+        """
+        {"schemaVersion": "0.3",
+        \t"parameters": {"Ids": {"type": "StringList"}, "Hard": {"type": "Boolean", "default": false},
+           "Note": {"type": "String", "allowedPattern": "^(?!x).*$"}},
+         "mainSteps": [{"name": "stop", "action": "aws:executeAwsApi", "inputs":
+           {"Service": "ec2", "Api": "StopInstances", "InstanceIds": ["{{Ids}}"], "Force": "{{Hard}}"}},
+          {"name": "ok", "action": "aws:approve", "inputs": {"Message": "{{Note}}"}},
+          {"name": "rest", "action": "aws:sleep", "inputs": {"Duration": "PT2M"}}]}
+        """;
+    String escaped = content.replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t");
+    assertThat(draft("a.json", "{\"Name\": \"a\", \"Content\": \"" + escaped + "\"}"))
+        .contains(
+            "params: { instanceIds: \"${params.ids}\", force: \"${params.hard}\" }",
+            "hard: { type: bool, default: false }",
+            "Its pattern was left out",
+            "assert: steps.ok.goOn",
+            "wait: 120s");
+  }
+
+  @Test
+  void aJumpBackEndsTheRunAndABranchThatCannotBeReadIsAsked() {
+    String draft =
+        draft(
+            "a.yaml",
+            """
+            schemaVersion: "0.3"
+            mainSteps:
+              - { name: rest, action: "aws:sleep", inputs: { Duration: PT5S } }
+              - name: again
+                action: aws:branch
+                inputs:
+                  Choices: [{ NextStep: rest, Variable: "{{ global:DATE }}", Contains: "12" }]
+              - { name: last, action: "aws:sleep", inputs: { Duration: PT9S } }
+            """);
+    assertThat(draft)
+        .containsSubsequence(
+            "choices: [rest, last]", "steps.again.next == \"rest\"", "handed-over", "wait: 9s");
+  }
+
+  @Test
+  void everyTextThatTheCodeNamesExistsInBothLanguages() throws IOException {
+    Pattern key = Pattern.compile("(?:text|Exception)\\(\\s*\"(\\w+(?:\\.\\w+)+)\"");
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/tasuki/cli/importer"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        for (String one :
+            key.matcher(Files.readString(file)).results().map(found -> found.group(1)).toList()) {
+          assertThat(Draft.texts(Locale.JAPANESE).text(one))
+              .isNotEqualTo(Draft.texts(Locale.ENGLISH).text(one));
+        }
+      }
+    }
+  }
+}
