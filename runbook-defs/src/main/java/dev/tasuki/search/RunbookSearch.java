@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Ranks runbooks: first by how many of the alerts their triggers name, then by words. A word weighs
- * more the fewer runbooks have it, and more in a title than in a summary.
+ * more the fewer runbooks have it, and more in a title than in a summary. So does what it means, by
+ * {@link Synonyms}.
  */
 public final class RunbookSearch {
   private static final int NEAREST = 5;
@@ -81,7 +83,7 @@ public final class RunbookSearch {
    * @param category empty for any
    */
   public List<Ranked> rank(List<String> alerts, String category, String text) {
-    Map<String, String> words = SearchText.words(text + " " + String.join(" ", alerts));
+    Map<String, String> words = terms(text + " " + String.join(" ", alerts));
     Map<String, Long> having = new HashMap<>();
     words
         .keySet()
@@ -135,17 +137,17 @@ public final class RunbookSearch {
     if (!named.isEmpty()) {
       reasons.add("its trigger names " + String.join(", ", named));
     }
-    Set<String> told = SearchText.words(String.join(" ", named)).keySet();
+    Set<String> told = terms(String.join(" ", named)).keySet();
     double score = 0;
+    Set<String> said = new HashSet<>();
     for (Section section : Section.values()) {
       List<String> found = new ArrayList<>();
       for (Map.Entry<String, String> word : asked.words().entrySet()) {
         if (one.stems().get(word.getKey()) == section && !told.contains(word.getKey())) {
-          found.add(word.getValue());
-          score +=
-              section.weight
-                  * Math.log1p(
-                      (double) all.size() / asked.having().getOrDefault(word.getKey(), 1L));
+          if (said.add(SearchText.stem(word.getValue()))) {
+            found.add(word.getValue());
+          }
+          score += section.weight * rarity(asked.having().getOrDefault(word.getKey(), 1L));
         }
       }
       if (!found.isEmpty()) {
@@ -162,6 +164,18 @@ public final class RunbookSearch {
       reasons.add("it is of the category " + asked.category());
     }
     return new Ranked(one.runbook(), named.size(), score, complete, List.copyOf(reasons));
+  }
+
+  /** As in BM25: next to nothing for what most runbooks have. */
+  private double rarity(long having) {
+    return Math.log1p((all.size() - having + 0.5) / (having + 0.5));
+  }
+
+  /** Its words by their stems, then what they mean. */
+  private static Map<String, String> terms(String text) {
+    Map<String, String> terms = SearchText.words(text);
+    terms.putAll(Synonyms.in(text));
+    return terms;
   }
 
   /** A trigger that takes any alert, or any but this one, does not name it. */
@@ -193,12 +207,12 @@ public final class RunbookSearch {
     String quoted =
         QUOTED.matcher(triggers).results().map(MatchResult::group).collect(Collectors.joining(" "));
     Map<String, Section> stems = new HashMap<>();
-    SearchText.words(summary).keySet().forEach(stem -> stems.put(stem, Section.SUMMARY));
+    terms(summary).keySet().forEach(stem -> stems.put(stem, Section.SUMMARY));
     SearchText.words(quoted).keySet().forEach(stem -> stems.put(stem, Section.TRIGGERS));
     String symptoms =
         String.join("\n", written.symptoms()) + "\n" + String.join("\n", japanese.symptoms());
-    SearchText.words(symptoms).keySet().forEach(stem -> stems.put(stem, Section.SYMPTOMS));
-    SearchText.words(title).keySet().forEach(stem -> stems.put(stem, Section.TITLE));
+    terms(symptoms).keySet().forEach(stem -> stems.put(stem, Section.SYMPTOMS));
+    terms(title).keySet().forEach(stem -> stems.put(stem, Section.TITLE));
     return new Indexed(
         runbook, SearchText.of(String.join("\n", title, summary, symptoms, triggers)), stems);
   }

@@ -4,7 +4,6 @@ import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -19,12 +18,15 @@ final class SearchText {
   private static final Pattern CAMEL_CASE =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
   private static final Pattern ENDING =
-      Pattern.compile("(?<=...)(?:ements?|ures?|ing|ed|es?|(?<!s)s|ー)$");
-  private static final Set<String> COMMON =
-      Set.of(
-          "an", "and", "are", "as", "at", "be", "by", "does", "for", "from", "has", "have", "if",
-          "in", "is", "it", "its", "no", "not", "of", "on", "or", "that", "the", "this", "to",
-          "was", "we", "with");
+      Pattern.compile("(?<=...)(?:ements?|ures?|ions?|ing|ie[ds]|ed|es?|y|(?<!s)s|ー)$");
+  private static final Pattern DOUBLED = Pattern.compile("(?<=..)([gmnprt])\\1$");
+  private static final Pattern COMMON =
+      Pattern.compile(
+          "a[mnst]|about|after|again|all|also|and|any|are|be|been|before|but|by|can|could|did|do|does"
+              + "|for|from|get|got|ha[ds]|have|how|i[fnst]|into|its|just|me|more|my|no|not|now|o[fnr]"
+              + "|one|only|our|out|over|should|since|so|some|still|than|that|the|their|them|then|there"
+              + "|these|they|this|to|up|us|very|was|we|were|what|when|where|which|while|who|why|will"
+              + "|with|would|you");
 
   private SearchText() {}
 
@@ -39,10 +41,14 @@ final class SearchText {
     WORD.matcher(of(plain + " " + CAMEL_CASE.matcher(plain).replaceAll(" ")))
         .results()
         .map(MatchResult::group)
-        .filter(word -> !COMMON.contains(word))
+        .filter(word -> !COMMON.matcher(word).matches())
         .flatMap(SearchText::parts)
-        .forEach(word -> words.putIfAbsent(ENDING.matcher(word).replaceFirst(""), word));
+        .forEach(word -> words.putIfAbsent(stem(word), word));
     return words;
+  }
+
+  static String stem(String word) {
+    return DOUBLED.matcher(ENDING.matcher(word).replaceFirst("")).replaceFirst("$1");
   }
 
   private static Stream<String> parts(String word) {
