@@ -3,7 +3,7 @@ package dev.tasuki.sandbox;
 import java.util.UUID;
 
 /** The sandbox's mail, phone and service catalogue, and what it lets be probed: its own parts. */
-final class SandboxContacts {
+public final class SandboxContacts {
   /** To be continued under {@code systems}. */
   static final String SYSTEMS =
       """
@@ -14,7 +14,7 @@ final class SandboxContacts {
           .formatted(StateFolder.ACCOUNT, StateFolder.REGION, new UUID(0, 0));
 
   /** AWS takes mails and calls, and everybody acknowledges at once. */
-  static final String SCENARIO =
+  public static final String SCENARIO =
       """
       answers:
         - { operation: "sesv2:SendEmail", answer: { MessageId: "${uuid}" } }

@@ -144,10 +144,15 @@ public final class AwsStandIn implements AutoCloseable {
     return barriers.hold(matcher, moment);
   }
 
+  /** Forgets scenarios with their resources and tokens, so that moto answers again. */
+  public synchronized void forgetScenarios() {
+    player = new ScenarioPlayer(InstantSource.system());
+  }
+
   /** Forgets scenarios, tokens, barriers, requests and effects. Sessions and what moto has stay. */
   public synchronized void reset() {
     barriers.releaseAll();
-    player = new ScenarioPlayer(InstantSource.system());
+    forgetScenarios();
     effects = new EffectLog();
     requests.clear();
   }

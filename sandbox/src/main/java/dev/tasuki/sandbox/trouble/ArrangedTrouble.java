@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.trouble;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxContacts;
 import dev.tasuki.sandbox.aws.AwsStandIn;
 import dev.tasuki.sandbox.controlplane.ClusterEditor;
 import dev.tasuki.sandbox.process.Await;
@@ -37,6 +38,9 @@ final class ArrangedTrouble {
 
   void bringAbout() {
     AwsStandIn aws = values.sandbox().aws();
+    // The answers of an earlier trouble would come before moto's.
+    aws.forgetScenarios();
+    aws.play(SandboxContacts.SCENARIO);
     aws.play(QUIET_AWS);
     trouble.aws().ifPresent(scenario -> aws.play(scenario.toPrettyString()));
     if (trouble.usesCluster()) {
