@@ -87,7 +87,7 @@ final class WholeLibraryTest {
         .allMatch(
             action ->
                 action.matches(
-                    "[-\\w]+:(Describe|Get|List|Lookup|Simulate|Filter|St\\w+Query)\\w*"));
+                    "[-\\w]+:(Describe|Get|List|Lookup|Search|Simulate|Filter|St\\w+Query)\\w*|apigateway:GET"));
     assertThat(change)
         .noneMatch(action -> action.matches(".*\\*.*|iam:(PassRole|CreateAccessKey)|sts:.*"));
     // A role takes ten managed policies unless its quota was raised.

@@ -1,0 +1,41 @@
+texts: ja
+title: 削除・改ざんされた CloudTrail ログの復元
+summary: >-
+  証跡バケット（対象のアカウントとリージョンにあること）の 1 リージョン・1 日分を調べます。
+  削除または上書きされたログとダイジェストを見つけ、2 名の承認後に以前のバージョンを最新としてコピーします。
+  改ざんされたバージョンは証拠として残ります。
+  署名は検証しないため、担当者が AWS CLI で検証して結果を記録します。
+  完全に削除されたバージョン・オブジェクトロック・保持期間は手動で対応します。
+symptoms.1: 監査ログが削除・改ざんされた
+symptoms.2: CloudTrail のダイジェスト検証に失敗する
+symptoms.3: 監査でログファイルの欠落が見つかった
+parameters.bucket: 証跡のバケット名
+parameters.folder: 対象日のフォルダー（例 AWSLogs/111122223333/CloudTrail/eu-west-1/2026/01/04/）
+assert-1.message: >-
+  ${params.bucket} はバージョニングが無効のため、改ざんの検出も復元もできません。
+  レプリカを確認し、CloudTrail のイベント履歴（90 日分）を保全してください。
+  CloudTrail Lake は新規利用できません。
+finish-1.message: >-
+  ログ ${steps.logs.files} 件とダイジェスト ${steps.signed.files} 件（1 日分は 24 件）に、削除や上書きの跡はありません。
+  ID 指定で削除されたバージョンは痕跡が残らないため、aws cloudtrail validate-logs を実行し、レプリカを確認してください。
+finding.message: >-
+  ログ ${steps.logs.files} 件中 ${steps.logs.damaged} 件、ダイジェスト ${steps.signed.files} 件中 ${steps.signed.damaged} 件が削除または上書きされています。
+  最初は ${min(vars.times)} です。
+  旧バージョンの保持期間は ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " 日" : "無期限"}です。
+  実行するとその直前の内容に戻します。
+  先に実行者を特定し、compromised-identity-contain で止めてください。
+each.title: ログとダイジェストを復元
+each.gate: >-
+  s3://${params.bucket}/${params.folder} とそのダイジェストの ${vars.damaged} 件を ${vars.good} 時点に戻しますか？
+  バージョンは削除しません。
+  その時刻より後に配信されたファイルは、改ざんされていても変更しません。
+restore.title: ${folder} を復元
+restore.evidence: 復元の結果
+assert-2.message: ${steps.restore.failed} 件を復元できませんでした。アーカイブ済みなら取り出してから再試行してください。
+validated.text: ${params.folder} の日について aws cloudtrail validate-logs を実行し、監査用に出力を保存してください。
+validated.fields.valid: すべてのダイジェストとログが有効
+validated.fields.proof: 出力を保存したチケットか URL
+finish-2.message: まだ無効なファイルがあります（${steps.validated.proof}）。レプリカから取得するか、欠落について監査責任者の承認を得てください。
+finish-3.message: >-
+  ${steps.validated.by} が検証を完了しました（${steps.validated.proof}）。
+  他の日とリージョン、オブジェクトロックの設定も確認してください。

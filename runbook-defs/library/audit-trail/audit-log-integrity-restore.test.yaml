@@ -1,0 +1,57 @@
+test: audit-log-integrity-restore
+given:
+  params: { bucket: trail, folder: AWSLogs/111122223333/CloudTrail/eu-west-1/2026/01/04/ }
+  answers:
+    versioning: { status: Enabled }
+    lifecycle: {}
+    logs/versions:
+      versions:
+        - { key: a, isLatest: true, lastModified: "2026-01-05T08:10:00Z" }
+        - { key: a, lastModified: "2026-01-04T01:00:00Z" }
+        - { key: b, lastModified: "2026-01-04T02:00:00Z" }
+        - { key: c, isLatest: true, lastModified: "2026-01-04T03:00:00Z" }
+      deleteMarkers: [ { key: b, isLatest: true, lastModified: "2026-01-05T08:20:00Z" } ]
+    signed/versions: {}
+    restore: { ok: true }
+cases:
+  - name: diagnose counts the damage, and says when it began
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: "2 of 3 logs and 0 of 0 digests were deleted or written again, the first at 2026-01-05T08:10:00Z" }
+  - name: logs and digests come back, and a person validates them
+    people:
+      - { at: each, by: hanako, approve: true }
+      - { at: each, by: taro, approve: true }
+      - { at: validated, by: jiro, answer: { valid: true, proof: AUDIT-1 } }
+    expect:
+      outcome: done
+      ran: [each.0/restore, each.1/restore]
+      inputs: { each.1/restore: { prefix: AWSLogs/111122223333/CloudTrail-Digest/eu-west-1/2026/01/04/, time: "2026-01-05T08:09:59Z" } }
+  - name: what stays invalid is not called done
+    people:
+      - { at: each, by: hanako, approve: true }
+      - { at: each, by: taro, approve: true }
+      - { at: validated, by: jiro, answer: { valid: false, proof: AUDIT-1 } }
+    expect: { outcome: handed-over }
+  - name: files that fail hold the run, and an undo needs a person's order
+    answers: { restore: { failed: 1 } }
+    people:
+      - { at: each, by: hanako, approve: true }
+      - { at: each, by: taro, approve: true }
+      - { at: each.0/assert-2, by: taro, choose: undo, reason: no help }
+      - { at: each.0/restore/undo, by: taro, choose: retry }
+    expect: { outcome: failed, undone: [each.0/restore] }
+  - name: no trace is no proof
+    answers: { logs/versions: {} }
+    expect: { outcome: handed-over, ran: [], message: validate-logs }
+  - name: versioning is suspended while people think
+    answers: { bucket-versioned/versioning: [ { status: Enabled }, { status: Suspended } ] }
+    people: [ { at: each, by: hanako, approve: true }, { at: each, by: taro, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: a deleted digest names its day
+    alert:
+      source: eventbridge
+      name: Object Deleted
+      account: "111122223333"
+      detail: { reason: DeleteObject, bucket: { name: trail },
+                object: { key: AWSLogs/111122223333/CloudTrail-Digest/eu-west-1/2026/01/04/d.json.gz } }
+    expect: { starts: { start: propose, params: { folder: AWSLogs/111122223333/CloudTrail/eu-west-1/2026/01/04/ } } }

@@ -1,0 +1,70 @@
+test: schedule-and-event-recover
+given:
+  params: { name: orders }
+  answers:
+    rule: { state: DISABLED, arn: "arn:aws:events:eu-west-1:111122223333:rule/orders" }
+    enabled: { state: ENABLED }
+    archives: { archives: [ { archiveName: all } ] }
+    sent: { state: COMPLETED }
+cases:
+  - name: diagnose says that the rule is disabled
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: orders is DISABLED }
+  - name: the rule is enabled, and alone gets what it missed
+    params: { replayFrom: "2026-01-05T06:00:00Z" }
+    people:
+      - { at: resume, by: hanako, approve: true }
+      - { at: replay/send, by: hanako, approve: true }
+      - { at: replay/send, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [resume/enable, replay/send]
+      inputs:
+        replay/send:
+          params: { eventSourceArn: "arn:aws:events:eu-west-1:111122223333:archive/all",
+                    destination: { filterArns: ["arn:aws:events:eu-west-1:111122223333:rule/orders"] } }
+  - name: without an archive nothing is replayed
+    params: { replayFrom: "2026-01-05T06:00:00Z" }
+    answers: { rule: { state: ENABLED }, archives: {} }
+    expect: { outcome: handed-over, ran: [] }
+  - name: an undo disables the rule again
+    answers: { enabled: { error: denied } }
+    people:
+      - { at: resume, by: hanako, approve: true }
+      - { at: resume/enabled, by: taro, choose: undo, reason: no help }
+      - { at: resume/enable/undo, by: taro, choose: retry }
+    expect: { undone: [resume/enable] }
+  - name: an undo stops a pipe again
+    params: { kind: pipe }
+    answers: { pipe: { currentState: STOPPED }, started: { error: denied } }
+    people:
+      - { at: resume, by: hanako, approve: true }
+      - { at: resume/started, by: taro, choose: undo, reason: no help }
+    expect: { ran: [resume/start], undone: [resume/start] }
+  - name: an execution is redriven, and its old failure is not taken for a new one
+    params: { kind: execution }
+    answers:
+      execution: { status: FAILED, redriveStatus: REDRIVABLE }
+      ended: [ { status: FAILED }, { status: SUCCEEDED, redriveDate: now } ]
+    people: [ { at: resume, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [resume/redrive] }
+  - name: a schedule is left to people
+    params: { kind: schedule }
+    answers: { schedule: { state: DISABLED } }
+    expect: { outcome: handed-over, ran: [], message: Enable it by hand }
+  - name: somebody enables the rule while people think
+    answers: { event-source-stopped/source/rule: [ { state: DISABLED }, { state: ENABLED } ] }
+    people: [ { at: resume, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: CloudTrail names the rule
+    alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
+             labels: { eventName: DisableRule, eventSource: events.amazonaws.com }, detail: { requestParameters: { name: orders } } }
+    expect: { starts: { start: propose, params: { name: orders, kind: rule } } }
+  - name: Step Functions names the execution
+    alert: { source: eventbridge, name: Step Functions Execution Status Change, account: "111122223333",
+             detail: { status: FAILED, executionArn: "arn:aws:states:eu-west-1:111122223333:execution:bill:1" } }
+    expect: { starts: { start: propose, params: { kind: execution } } }
+  - name: an alarm names the rule
+    alert: { source: cloudwatch, name: silent, account: "111122223333",
+             labels: { namespace: AWS/Events, metric: TriggeredRules, RuleName: orders } }
+    expect: { starts: { start: propose, params: { name: orders } } }

@@ -1,0 +1,94 @@
+runbook: schedule-and-event-recover
+title: Make a rule, pipe or state machine run again
+category: batch
+owner: "@platform-sre"
+summary: >-
+  If a person agrees, it enables a rule of EventBridge, starts a pipe, or redrives a failed execution of Step Functions.
+  With replayFrom, and two more approvals, it sends a rule the events that it missed. What was delivered cannot be taken
+  back. Of a schedule of EventBridge Scheduler it only says the state, since a change needs the right to pass roles.
+  Targets, their permissions, dead letters and missed times of a schedule are left to a person.
+symptoms:
+  - scheduled job did not start
+  - EventBridge rule is disabled
+  - events or notifications do not arrive
+  - Step Functions execution failed
+target: account
+lock: events/${params.kind}/${params.name}
+premise:                                  # checked again after approval; if false, the run ends
+  - event-source-stopped: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}",
+                            anyway: "${params.replayFrom.hasValue()}",
+                            region: "${params.region}" }
+parameters:
+  name: { type: string, max: 256, description: Its name; of an execution the ARN }
+  kind: { type: string, default: rule, choices: [rule, pipe, execution, schedule], description: What it names }
+  bus: { type: string, default: default, max: 256, description: The bus of a rule or the group of a schedule }
+  replayFrom: { type: timestamp, optional: true, description: Send a rule its archived events since then; a day at most }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: eventbridge                   # not calls that failed, nor Tasuki's own
+    when: >-
+      alert.labels.eventName in ["DisableRule", "StopPipe"] && !has(alert.detail.errorCode)
+      && alert.labels.eventSource in ["events.amazonaws.com", "pipes.amazonaws.com"]
+      && !alert.detail.?userIdentity.?sessionContext.?sourceIdentity.orValue("").startsWith("approved-by=")
+    target: ${alert.account}
+    with: { name: "${alert.detail.requestParameters[has(alert.detail.requestParameters.name) ? 'name' : 'Name']}",
+            kind: "${alert.labels.eventName == 'StopPipe' ? 'pipe' : 'rule'}",
+            bus: "${alert.detail.requestParameters.?eventBusName}", region: "${alert.region}" }
+    start: propose
+  - source: eventbridge
+    when: alert.name == "Step Functions Execution Status Change" && alert.detail.status in ["FAILED", "TIMED_OUT"]
+    target: ${alert.account}
+    with: { name: "${alert.detail.executionArn}", kind: execution, region: "${alert.region}" }
+    start: propose
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/Events" && has(alert.labels.RuleName)
+      && alert.labels.metric in ["FailedInvocations", "TriggeredRules", "Invocations", "InvocationsSentToDlq"]
+    target: ${alert.account}
+    with: { name: "${alert.labels.RuleName}", bus: "${alert.labels.?EventBusName}", region: "${alert.region}" }
+    start: propose
+
+steps:
+  # Look.
+  - assert: params.replayFrom.optMap(t, params.kind == "rule" && t < run.started && run.started - t <= duration("24h")).orValue(true)
+    message: replayFrom is only for a rule, and has to be within the last day.
+  - { id: source, run: event-source-state,
+      with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}", region: "${params.region}" } }
+  - when: "!steps.source.stopped && !params.replayFrom.hasValue()"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). ${{
+        "rule": "Look at its targets, their permissions and dead letters. Once they work, give replayFrom",
+        "pipe": "Look at its source, its filter and its log",
+        "execution": "It cannot be redriven. If it has to run, start a new execution with its input",
+        "schedule": "Enable it by hand if it is disabled, look at its role, and run what it has missed"}[params.kind]}.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). It would
+        ${steps.source.stopped ? "make it run again" : "leave that"}${params.replayFrom.hasValue() ? ", and replay its events" : ""}.
+        Look at who or what stopped it, and at whether that cause is gone.
+
+  # Change.
+  - id: resume
+    title: Make it run again
+    when: steps.source.stopped
+    gate: >-
+      Make ${params.name} run again? ${params.kind == "execution" ? "The step that failed runs once more, with the old definition"
+      : "Somebody may have stopped it on purpose, and its targets get events at once"}.
+    run: event-source-resume
+    with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}", region: "${params.region}" }
+  - set: { gapEnd: now }
+  - id: replay                            # asks first
+    when: params.replayFrom.hasValue()
+    run: event-replay
+    with: { rule: "${steps.source.arn}", bus: "${params.bus}", from: "${params.replayFrom.value()}", to: "${vars.gapEnd}",
+            region: "${params.region}" }
+  - finish:
+      outcome: done
+      message: >-
+        ${params.name} ${params.kind == "execution" ? "has succeeded" : "runs"}. Look at what should have happened meanwhile:
+        a rule gets earlier events only by replayFrom, and never the times that its schedule has missed.

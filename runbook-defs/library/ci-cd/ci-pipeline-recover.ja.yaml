@@ -1,0 +1,40 @@
+texts: ja
+title: パイプラインの失敗した部分の再実行
+summary: >-
+  CodePipeline と GitHub Actions 用です。
+  承認後に失敗した部分を 1 回だけ再実行し、結果を待ちます。
+  再実行でデプロイされたものは取り消しません。
+  CodePipeline ではエラー内容を示し、権限不足や却下の場合は再実行しません。
+  GitHub ではログや後続の実行の有無は確認しません。
+  コード・ランナー・期限切れの認証情報は手動で対応します。
+  リリース済みの不具合には release-rollback を使います。
+symptoms.1: CI のビルドやデプロイのパイプラインが失敗した
+symptoms.2: GitHub Actions のワークフローが不安定
+symptoms.3: CodePipeline や CodeBuild のステージが失敗した
+parameters.pipeline: CodePipeline の名前。GitHub では tasuki.yml のプロジェクト名
+parameters.githubRun: GitHub Actions の実行 ID
+parameters.mended: 不足していた権限や認証情報は修正済み
+parameters.region: リージョン。空なら対象のリージョン
+finish-1.message: ${params.pipeline} に失敗はないか、すでに再実行中です。
+finish-2.message: >-
+  ${steps.last.place} が失敗しました（${steps.last.error}）。
+  再実行しても解決しません。
+  却下なら却下した人に確認してください。
+  それ以外はロール・接続・設定を修正し、mended=true で再実行してください。
+finding.message: >-
+  ${steps.last.place} が失敗しました（${steps.last.error}）。
+  実行すると失敗した部分をもう一度実行します。
+  再実行が有効なのは不安定なテスト・ランナーの消失・解消済みの障害だけなので、ログを確認してください。
+again.title: 失敗した部分を再実行
+again.gate: >-
+  ${steps.last.place} の失敗した部分を再実行しますか？
+  成功するとパイプラインが進み、そのリビジョンがデプロイされます。
+  より新しいものがデプロイされていない場合のみ承認してください。
+retry.title: ステージの失敗したアクションを再試行
+retry.undo: パイプラインが行った処理は取り消しません。
+rerun.title: 失敗したジョブを再実行
+rerun.undo: ワークフローが行った処理は取り消しません。
+execution.title: パイプラインの終了を確認
+workflow.title: ワークフローの終了を確認
+finish-3.message: ${params.pipeline} は今回も成功しませんでした。これ以上再実行せず、ログを確認してください。
+finish-4.message: ${params.pipeline} は成功しました。不安定だった箇所を記録して修正してください。

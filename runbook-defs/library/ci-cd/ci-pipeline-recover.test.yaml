@@ -1,0 +1,50 @@
+test: ci-pipeline-recover
+given:
+  params: { pipeline: shop }
+  answers:
+    stages:
+      stageStates:
+        - { stageName: Source, latestExecution: { status: Succeeded } }
+        - stageName: Build
+          latestExecution: { status: Failed, pipelineExecutionId: 11111111-1111-1111-1111-111111111111 }
+          actionStates: [ { actionName: Test, latestExecution: { status: Failed, errorDetails: { message: timed out } } } ]
+    execution: { pipelineExecution: { status: Succeeded } }
+    github: { status: failure, finished: true }
+cases:
+  - name: diagnose names stage, action and error
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: "shop/Build has failed: Test, timed out" }
+  - name: the stage is retried
+    people: [ { at: again, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [retry], inputs: { retry: { params: { stageName: Build } } } }
+  - name: a workflow that fails again is not repeated again
+    params: { githubRun: "42" }
+    answers: { workflow: { finished: true } }
+    people: [ { at: again, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [rerun] }
+  - name: an undo takes nothing back
+    answers: { execution: { error: denied } }
+    people:
+      - { at: again, by: hanako, approve: true }
+      - { at: execution, by: taro, choose: undo, reason: no help }
+    expect: { ran: [retry], undone: [] }
+  - name: a missing right is not repeated
+    answers:
+      stages:
+        stageStates:
+          - { stageName: Deploy, latestExecution: { status: Failed },
+              actionStates: [ { latestExecution: { status: Failed, errorDetails: { code: PermissionError } } } ] }
+    expect: { outcome: handed-over, ran: [], message: mended=true }
+  - name: a run that somebody cancelled is left alone
+    params: { githubRun: "42" }
+    answers: { github: { status: cancelled, finished: true } }
+    expect: { outcome: no-action, ran: [] }
+  - name: somebody reruns it while people think
+    params: { githubRun: "42" }
+    answers: { pipeline-still-failed/last/github: [ { status: failure }, { status: in_progress } ] }
+    people: [ { at: again, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }
+  - name: CodePipeline names the pipeline
+    alert: { source: eventbridge, name: CodePipeline Pipeline Execution State Change, account: "111122223333",
+             detail: { state: FAILED, pipeline: shop } }
+    expect: { starts: { start: propose, params: { pipeline: shop } } }

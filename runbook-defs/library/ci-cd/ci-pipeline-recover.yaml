@@ -1,0 +1,98 @@
+runbook: ci-pipeline-recover
+title: Run the failed part of a pipeline again
+category: ci-cd
+owner: "@platform-sre"
+summary: >-
+  For CodePipeline and GitHub Actions. If a person agrees, it runs what has failed once more, and waits for the result.
+  What that deploys is not taken back. In CodePipeline it says the error, and does not repeat what lacks rights or was
+  rejected. Of GitHub it reads neither the log nor whether a newer run has deployed. Mending code, runners and expired
+  credentials is left to a person. For a release that runs and is bad, use release-rollback.
+symptoms:
+  - CI build or deploy pipeline failed
+  - GitHub Actions workflow is flaky
+  - stage of CodePipeline or CodeBuild failed
+target: account
+lock: pipeline/${params.pipeline}
+premise:                                  # checked again after approval; if false, the run ends
+  - pipeline-still-failed: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}", region: "${params.region}" }
+parameters:
+  pipeline: { type: string, max: 100, description: Its name in CodePipeline; for GitHub the project in tasuki.yml }
+  githubRun: { type: string, default: "", pattern: "[0-9]{0,20}", description: The id of a run of GitHub Actions }
+  mended: { type: bool, default: false, description: The missing right or credential is there now }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: eventbridge
+    when: alert.name == "CodePipeline Pipeline Execution State Change" && alert.detail.state == "FAILED"
+    target: ${alert.account}
+    with: { pipeline: "${alert.detail.pipeline}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - { id: last, run: pipeline-failure,
+      with: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}", region: "${params.region}" } }
+  - when: "!steps.last.failed"
+    finish: { outcome: no-action, message: "Nothing has failed in ${params.pipeline}, or it runs again already." }
+
+decide:
+  - when: >-
+      steps.last.error.matches("(?i)reject") || (!params.mended
+      && steps.last.error.matches("(?i)permission|not authorized|access ?denied|expired|could not be assumed|ConfigurationError"))
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.last.place} has failed: ${steps.last.error}. A repeat would not help. After a rejection ask who rejected it.
+        Else mend the role, connection or setting, and start again with mended=true.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.last.place} has failed: ${steps.last.error}. It would run the failed part once more. Look at its log: a
+        repeat only helps against a flaky test, a lost runner or an outage that is over.
+
+act:
+  - id: again
+    title: Run what has failed again
+    gate: >-
+      Run the failed part of ${steps.last.place} again? If it succeeds, the pipeline goes on and deploys that revision.
+      Agree only if nothing newer has been deployed.
+    steps:
+      - id: retry
+        title: Retry the failed actions of the stage
+        when: params.githubRun == ""
+        action: aws.call
+        with: { service: codepipeline, operation: RetryStageExecution, region: "${params.region}",
+                params: { pipelineName: "${params.pipeline}", stageName: "${steps.last.stage}",
+                          pipelineExecutionId: "${steps.last.execution}", retryMode: FAILED_ACTIONS } }
+        undo: { none: What a pipeline has done is not taken back. }
+      - id: rerun
+        title: Rerun the failed jobs
+        when: params.githubRun != ""
+        action: github.workflow
+        with: { op: rerun-failed, project: "${params.pipeline}", id: "${params.githubRun}" }
+        undo: { none: What a workflow has done is not taken back. }
+
+verify:                                   # at first both still show the old failure, so the end has to last
+  - id: execution
+    title: The execution has ended
+    when: params.githubRun == ""
+    action: aws.call
+    with: { service: codepipeline, operation: GetPipelineExecution, region: "${params.region}",
+            params: { pipelineName: "${params.pipeline}", pipelineExecutionId: "${steps.last.execution}" } }
+    keep: { status: result.pipelineExecution.status }
+    until: '!(result.status in ["InProgress", "Stopping"])'
+    stable: 20s
+    within: 2h
+  - id: workflow
+    title: The run has ended
+    when: params.githubRun != ""
+    action: github.workflow
+    with: { op: get, project: "${params.pipeline}", id: "${params.githubRun}" }
+    until: result.finished
+    stable: 20s
+    within: 2h
+  - when: steps.execution.status.orValue("") != "Succeeded" && !steps.workflow.succeeded.orValue(false)
+    finish:
+      outcome: handed-over
+      message: ${params.pipeline} has not succeeded this time either. Do not repeat it again; read its log.
+  - finish: { outcome: done, message: "${params.pipeline} has succeeded. Note what was flaky, so that it is mended." }

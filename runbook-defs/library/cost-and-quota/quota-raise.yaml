@@ -1,0 +1,129 @@
+runbook: quota-raise
+title: Ask AWS for a higher quota
+category: cost-and-quota
+owner: "@platform-sre"
+summary: >-
+  Finds the quota and says how much of it is used. If a person agrees, it asks AWS for more, at most three times as
+  much; a request cannot be withdrawn. If one is open already, it follows that. It waits up to a week for AWS. Freeing
+  what is used, and answering AWS's questions in the support case, are left to a person.
+symptoms:
+  - service quota is nearly used up
+  - LimitExceeded or VcpuLimitExceeded
+  - account limit must be increased
+target: account
+premise:                                  # checked again after approval; if false, the run ends
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  service: { type: string, default: ec2, pattern: "[-a-z0-9]{1,63}", description: The service's code in Service Quotas }
+  quota: { type: string, default: "", max: 200, description: "Its code such as L-1216C47A, or a part of its name" }
+  usage: { type: string, default: "", max: 200,
+           description: "Or Resource and Class of its metric, as vCPU Standard/OnDemand" }
+  desired: { type: int, optional: true, min: 1, description: The new value; else half as much again }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  region: { type: string, default: "", max: 30, description: Empty for the target's; us-east-1 for a global quota }
+triggers:
+  - source: cloudwatch
+    when: alert.labels.namespace == "AWS/Usage" && alert.labels.metric in ["ResourceCount", "CallCount"]
+    target: ${alert.account}
+    with:
+      service: ${alert.labels.Service.lowerAscii().replace(" ", "")}
+      usage: ${alert.labels.Resource} ${alert.labels.?Class.orValue("None")}
+      alarm: ${alert.name}
+      region: ${alert.region}
+    start: propose
+
+preflight:
+  - id: quotas
+    action: aws.call
+    with: { service: service-quotas, operation: ListServiceQuotas, region: "${params.region}", limit: 5000,
+            params: { serviceCode: "${params.service}", maxResults: 100,
+                      quotaCode: "${optional.ofNonZeroValue(params.quota.startsWith('L-') ? params.quota : '')}" } }
+    keep:
+      found: >-
+        chunks(result.quotas.filter(q, params.usage == ""
+        ? q.quotaCode == params.quota || q.quotaName.lowerAscii().contains(params.quota.lowerAscii())
+        : ["Resource", "Class"].map(key, q.usageMetric.metricDimensions[?key].orValue("")).join(" ") == params.usage), [5])[?0]
+        .orValue([])
+  - when: size(steps.quotas.found) != 1
+    finish:
+      outcome: handed-over
+      message: >-
+        Give the code of one quota of ${params.service} as "quota". The first that fit:
+        ${listed(steps.quotas.found.map(q, q.quotaCode + " " + q.quotaName), "none")}.
+  - set: { quota: "steps.quotas.found[0]" }
+  - id: used
+    when: vars.quota.usageMetric.metricName != ""
+    action: aws.metric
+    with: { namespace: "${vars.quota.usageMetric.metricNamespace}", metric: "${vars.quota.usageMetric.metricName}",
+            dimensions: "${vars.quota.usageMetric.metricDimensions}", window: 1h, region: "${params.region}",
+            statistic: "${listed(vars.quota.usageMetric.metricStatisticRecommendation, 'Maximum')}" }
+  - id: requests
+    action: aws.call
+    with: { service: service-quotas, operation: ListRequestedServiceQuotaChangeHistoryByQuota, region: "${params.region}",
+            params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}" } }
+    evidence: Earlier requests for this quota
+    keep: { open: 'result.requestedQuotas.filter(r, r.status in ["PENDING", "CASE_OPENED"]).map(r, r.id)' }
+
+decide:
+  - set: { value: int(vars.quota.value), pending: size(steps.requests.open) > 0 }
+  - set: { desired: "params.desired.orValue(vars.value + max([1, vars.value / 2]))" }
+  - assert: vars.quota.adjustable
+    message: AWS does not raise "${vars.quota.quotaName}". Free some of it, or spread the load over accounts or regions.
+  - assert: vars.desired > vars.value && (vars.value == 0 || vars.desired <= vars.value * 3)
+    message: The quota is ${vars.value}. "desired" has to be more, and at most three times as much.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        "${vars.quota.quotaName}" is ${vars.value}. Highest use in an hour:
+        ${steps.used.found.orValue(false) ? string(int(steps.used.max.orValue(0.0))) : "not measured"}. It would
+        ${vars.pending ? "follow the request that is open" : "ask for " + string(vars.desired)}. AWS may take days:
+        look at what can be freed, and at whether the growth is wanted.
+
+act:
+  - id: request
+    title: Ask AWS for ${vars.desired}
+    when: "!vars.pending"
+    gate: >-
+      Ask AWS to raise "${vars.quota.quotaName}" from ${vars.value} to ${vars.desired}? A quota also limits runaway
+      cost.
+    lock: quota/${vars.quota.quotaCode}
+    risk: disruptive                      # so the run goes on when the alarm ends
+    action: aws.call
+    with: { service: service-quotas, operation: RequestServiceQuotaIncrease, region: "${params.region}",
+            params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}",
+                      desiredValue: "${double(vars.desired)}" } }
+    keep: { id: result.requestedQuota.id }
+    undo: { none: A request cannot be withdrawn. }
+
+verify:
+  - id: decided
+    title: AWS has decided
+    action: aws.call
+    with: { service: service-quotas, operation: GetRequestedServiceQuotaChange, region: "${params.region}",
+            params: { requestId: "${steps.request.id.orValue(steps.requests.open.join(''))}" } }
+    keep: { status: result.requestedQuota.status, ticket: result.requestedQuota.caseId }
+    until: '!(result.status in ["PENDING", "CASE_OPENED"])'
+    every: 15m
+    within: 7d
+  - id: applied                           # a closed case says nothing, and an approved value takes a while
+    title: The quota is higher
+    when: steps.decided.status in ["APPROVED", "CASE_CLOSED"]
+    action: aws.call
+    with: { service: service-quotas, operation: GetServiceQuota, region: "${params.region}",
+            params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}" } }
+    keep: { value: int(result.quota.value) }
+    until: result.value > vars.value
+    every: 5m
+    within: 1h
+    on-timeout: continue
+  - when: steps.applied.value.orValue(0) <= vars.value
+    finish:
+      outcome: handed-over
+      message: >-
+        AWS has not raised "${vars.quota.quotaName}" (${steps.decided.status}). Give your reasons in a support case.
+        Case so far: ${listed(steps.decided.ticket, "none")}.
+  - finish:
+      outcome: done
+      message: The quota "${vars.quota.quotaName}" is ${steps.applied.value.orValue(0)} now. Try again what was refused.

@@ -1,0 +1,64 @@
+test: db-restore-and-cutover
+given:
+  params: { database: orders, time: "2026-01-05T08:00:00Z" }
+  answers:
+    cluster: { dbClusters: [ { engine: aurora-postgresql, port: 5432, earliestRestorableTime: now-7d, latestRestorableTime: now-5m } ] }
+    aws.rds.restore: { endpoint: copy.example }
+    aws.rds.cut-over: { endpoint: orders.example }
+cases:
+  - name: diagnose says what would be lost
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: lacks the writes of the 60 minutes since }
+  - name: a cluster is restored, checked and switched
+    params: { probeSchema: shop }
+    answers: { postgres: { ok: true } }
+    people:
+      - { at: copy, by: hanako, approve: true }
+      - { at: checked, by: jiro, answer: {} }
+      - { at: switch, by: hanako, approve: true }
+      - { at: switch, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [copy/ofCluster, switchCluster]
+      inputs: { switchCluster: { replacement: orders-1767603600-new, retired: orders-1767603600-old } }
+  - name: an instance that cannot be written to gets its name back
+    params: { kind: instance, probeSchema: shop }
+    answers:
+      instance: { dbInstances: [ { engine: mysql, endpoint: { port: 3306 }, backupRetentionPeriod: 7, latestRestorableTime: now } ] }
+      mysql: { error: denied }
+    people:
+      - { at: copy, by: hanako, approve: true }
+      - { at: checked, by: jiro, answer: {} }
+      - { at: switch, by: hanako, approve: true }
+      - { at: switch, by: taro, approve: true }
+      - { at: writable/mysql, by: taro, choose: undo, reason: no help }
+      - { at: switchInstance/undo, by: taro, choose: retry }
+    expect: { outcome: failed, undone: [switchInstance] }
+  - name: so does a cluster
+    params: { probeSchema: shop }
+    answers: { postgres: { error: denied } }
+    people:
+      - { at: copy, by: hanako, approve: true }
+      - { at: checked, by: jiro, answer: {} }
+      - { at: switch, by: hanako, approve: true }
+      - { at: switch, by: taro, approve: true }
+      - { at: writable/postgres, by: taro, choose: undo, reason: no help }
+      - { at: switchCluster/undo, by: taro, choose: retry }
+    expect: { outcome: failed, undone: [switchCluster] }
+  - name: a table is restored, and switched by people
+    params: { kind: table }
+    answers:
+      table: { continuousBackupsDescription: { pointInTimeRecoveryDescription: { latestRestorableDateTime: now } } }
+      active: { table: { tableStatus: ACTIVE } }
+    people: [ { at: copy, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, ran: [copy/ofTable] }
+  - name: a time before the backup is refused
+    params: { time: "2025-12-01T00:00:00Z" }
+    expect: { outcome: refused, ran: [] }
+  - name: without a backup it points to snapshots
+    answers: { cluster: { dbClusters: [ {} ] } }
+    expect: { outcome: handed-over, ran: [] }
+  - name: the backup goes while people think
+    answers: { db-restorable/backup/cluster: [ { dbClusters: [ { latestRestorableTime: now } ] }, { dbClusters: [ {} ] } ] }
+    people: [ { at: copy, by: hanako, approve: true } ]
+    expect: { outcome: no-action, ran: [] }

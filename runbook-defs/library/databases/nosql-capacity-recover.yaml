@@ -1,0 +1,58 @@
+runbook: nosql-capacity-recover
+title: Give a throttled DynamoDB table or a full cache more capacity
+category: databases
+owner: "@platform-sre"
+summary: >-
+  Makes one change if people agree, which stays and costs more: it doubles the reads or the writes of a table or index,
+  or gives the nodes of an ElastiCache replication group the next size. It says where more capacity would not help,
+  as with a hot key. Tables on demand, Memcached, serverless caches, shards and going back down are left to a person.
+symptoms:
+  - DynamoDB is throttled
+  - ProvisionedThroughputExceededException
+  - Redis or Valkey in ElastiCache runs out of memory
+  - cache evicts keys
+target: account
+premise:                                  # checked again after approval; if false, the run ends
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  table: { type: string, default: "", max: 255, description: The DynamoDB table }
+  index: { type: string, default: "", max: 255, description: Its global secondary index if that is throttled }
+  maxUnits: { type: int, default: 10000, min: 1, max: 80000, description: The most capacity units that it may set }
+  cacheNode: { type: string, default: "", max: 63, description: "Or a node of ElastiCache, such as sessions-001" }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/DynamoDB" && has(alert.labels.TableName)
+      && alert.labels.metric in ["ReadThrottleEvents", "WriteThrottleEvents", "ThrottledRequests"]
+    target: ${alert.account}
+    with: { table: "${alert.labels.TableName}", index: "${alert.labels.?GlobalSecondaryIndexName}",
+            alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/ElastiCache" && has(alert.labels.CacheClusterId)
+      && alert.labels.metric in ["DatabaseMemoryUsagePercentage", "Evictions", "SwapUsage", "EngineCPUUtilization"]
+    target: ${alert.account}
+    with: { cacheNode: "${alert.labels.CacheClusterId}", alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+
+steps:
+  - assert: (params.table == "") != (params.cacheNode == "")
+    message: Give either "table" or "cacheNode".
+  - id: table
+    title: Look at the table, ask, and double its capacity
+    when: params.table != ""
+    run: table-capacity-double
+    with: { table: "${params.table}", index: "${params.index}", maxUnits: "${params.maxUnits}", region: "${params.region}" }
+  - id: cache
+    title: Look at the cache, ask, and give it larger nodes
+    when: params.cacheNode != ""
+    run: cache-scale-up
+    with: { node: "${params.cacheNode}", region: "${params.region}" }
+  - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}", region: "${params.region}" } }
+  - finish:
+      outcome: done
+      message: >-
+        ${params.table}${params.cacheNode} has more capacity. Put that into its code, or lower it after a calm day.

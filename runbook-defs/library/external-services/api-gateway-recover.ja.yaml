@@ -1,0 +1,33 @@
+texts: ja
+title: エラーやスロットリングが続く API Gateway ステージの復旧
+summary: >-
+  REST API 用です。
+  承認後に、カナリアへの振り分け停止、直近 1 日のデプロイの切り戻し、上限に達したレート制限の倍増のいずれか 1 つを行い、設定は実行後も残します。
+  その後、実際のリクエストを監視します。
+  HTTP API・WebSocket API・バックエンド・オーソライザー・使用量プラン・証明書は手動で対応します。
+symptoms.1: API Gateway が 500・502・504 を返す
+symptoms.2: ステージのデプロイ後に API がエラーになる
+symptoms.3: クライアントに 429 Too Many Requests が返る
+parameters.api: REST API の名前または ID
+parameters.stage: 障害中のステージ。空なら唯一のステージ
+parameters.toDeployment: 正常と分かっているデプロイの ID
+parameters.normal: 平常時のエラー率（%）
+parameters.steady: 最後に正常を保つべき時間
+parameters.alarm: 障害を示す CloudWatch アラーム
+parameters.region: リージョン。空なら対象のリージョン
+finish-1.message: >-
+  ${params.api}/${steps.api.stage} の 5xx は ${int(steps.api.failing)} %、4xx は ${int(steps.api.refused)} % で、適用できる対処はありません。
+  5xx ならバックエンド（lambda-failure-recover）と VPC リンクを確認するか、toDeployment を指定してください。
+  自動で選ぶのは、ステージが 1 つでデプロイ直後の場合だけです。
+  4xx ならオーソライザー・使用量プラン・WAF を確認してください。
+finding.message: >-
+  ${params.api}/${steps.api.stage} の 5xx は ${int(steps.api.failing)} %、4xx は ${int(steps.api.refused)} %、リクエストは最大で毎秒 ${int(steps.api.rate)} 件です。
+  実行すると${vars.what.ja}を ${vars.remedy[1]} から ${vars.remedy[2]} に変更します。
+  アクセスログとバックエンドを確認してください。
+change.title: ${vars.what.ja}を変更
+change.gate: >-
+  ${params.api}/${steps.api.stage} の${vars.what.ja}を ${vars.remedy[1]} から ${vars.remedy[2]} に変更しますか？
+  ${vars.fails ? "新しいデプロイにしかないルートは使えなくなります" : "バックエンドの負荷は最大 2 倍になります"}。
+changeBack.title: 元の値に戻す
+answers.title: 変更後のリクエストが成功するまで確認
+finish-2.message: ${params.api}/${steps.api.stage} は復旧しました。次のデプロイで戻らないよう、変更をコードに反映してください。

@@ -1,0 +1,98 @@
+runbook: api-gateway-recover
+title: Recover a stage of API Gateway that fails or throttles
+category: external-services
+owner: "@platform-sre"
+summary: >-
+  For REST APIs. Makes one change if a person agrees, and leaves it in place: takes the traffic off a canary, goes back
+  from a deployment of the last day, or doubles a rate limit that the stage has reached. Then it watches real requests.
+  HTTP and WebSocket APIs, back ends, authorizers, usage plans and certificates are left to a person.
+symptoms:
+  - API Gateway answers 500, 502 or 504
+  - API fails since its stage was deployed
+  - clients get 429 Too Many Requests
+target: account
+max-duration: 45m                         # waits, holds and waiting for people do not count
+lock: api/${params.api}/${params.stage}
+premise:                                  # checked again after approval; if false, the run ends
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  api: { type: string, max: 255, description: Name or id of the REST API }
+  stage: { type: string, default: "", max: 128, description: The stage that fails; empty for the only one }
+  toDeployment: { type: string, optional: true, pattern: "[a-z0-9]{1,20}", description: A deployment that is known to work }
+  normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
+  steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long requests must succeed at the end }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace == "AWS/ApiGateway" && has(alert.labels.ApiName)
+      && alert.labels.metric in ["5XXError", "4XXError", "Latency", "IntegrationLatency"]
+    target: ${alert.account}
+    with: { api: "${alert.labels.ApiName}", stage: "${alert.labels.?Stage}", alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - { id: api, run: api-stage-state, with: { api: "${params.api}", stage: "${params.stage}", region: "${params.region}" } }
+
+decide:
+  - set: { fails: steps.api.failing > params.normal, deployment: params.toDeployment.orValue(steps.api.fallback) }
+  - set:                                  # the setting of the stage, its value now, and its new value
+      remedy: >-
+        vars.fails && steps.api.canary > 0.0 ? ["/canarySettings/percentTraffic", string(steps.api.canary), "0.0"]
+        : vars.fails && vars.deployment != "" ? ["/deploymentId", steps.api.deployment, vars.deployment]
+        : !vars.fails && steps.api.refused > params.normal && steps.api.limit > 0.0 && steps.api.rate >= steps.api.limit * 0.8
+        ? ["/*/*/throttling/rateLimit", string(steps.api.limit), string(steps.api.limit * 2.0)] : []
+  - when: size(vars.remedy) == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx.
+        No remedy fits. For 5xx look at the back end (lambda-failure-recover) and the VPC link, or give toDeployment: it is
+        only guessed for a fresh deployment of an API with one stage. For 4xx look at authorizers, usage plans and WAF.
+  - set:
+      what: >-
+        {"/canarySettings/percentTraffic": {"en": "the percentage for the canary", "ja": "カナリアへの振り分け率"},
+        "/deploymentId": {"en": "the deployment", "ja": "デプロイ"},
+        "/*/*/throttling/rateLimit": {"en": "the limit of requests a second", "ja": "毎秒のリクエスト上限"}}[vars.remedy[0]]
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx,
+        at up to ${int(steps.api.rate)} requests a second. It would change ${vars.what.en} from ${vars.remedy[1]} to
+        ${vars.remedy[2]}. Look at the access log, and at the back end.
+
+act:
+  - id: change
+    title: Change ${vars.what.en}
+    gate: >-
+      Change ${vars.what.en} of ${params.api}/${steps.api.stage} from ${vars.remedy[1]} to ${vars.remedy[2]}? ${vars.fails
+      ? "Routes that only the newer deployment has are gone" : "The back end gets up to twice the load"}.
+    action: aws.call
+    with: { service: apigateway, operation: UpdateStage, region: "${params.region}",
+            params: { restApiId: "${steps.api.id}", stageName: "${steps.api.stage}",
+                      patchOperations: [ { op: replace, path: "${vars.remedy[0]}", value: "${vars.remedy[2]}" } ] } }
+    undo:
+      - id: changeBack
+        title: Set it back
+        action: aws.call
+        with: { service: apigateway, operation: UpdateStage, region: "${params.region}",
+                params: { restApiId: "${steps.api.id}", stageName: "${steps.api.stage}",
+                          patchOperations: [ { op: replace, path: "${vars.remedy[0]}", value: "${vars.remedy[1]}" } ] } }
+
+verify:
+  - set: { since: now }
+  - id: answers
+    title: Requests after the change succeed
+    action: aws.metric
+    with: { namespace: AWS/ApiGateway, metric: "${vars.fails ? '5XXError' : '4XXError'}",
+            dimensions: "${steps.api.dimensions}", region: "${params.region}" }
+    until: result.points.exists(p, p.at > vars.since) && result.value * 100.0 <= params.normal
+    within: 30m
+    stable: ${params.steady}
+    every: ${min([params.steady, duration("1m")])}
+  - finish:
+      outcome: done
+      message: ${params.api}/${steps.api.stage} works. Put the change into its code, or the next deployment takes it back.

@@ -1,0 +1,111 @@
+runbook: edge-attack-mitigate
+title: Block the addresses that flood a site
+category: external-services
+owner: "@platform-sre"
+summary: >-
+  Finds the IPv4 addresses that send a large share of what a web ACL of AWS WAF lets through. If a person agrees, it puts
+  them into an IP set for a day, and then takes them out again. The web ACL needs a rule that blocks that set; it never
+  changes rules. Floods from many addresses, rate rules, challenges, Shield and scaling the origin are left to a person.
+symptoms:
+  - DDoS attack
+  - flood of requests from a few IP addresses
+  - bots or scrapers overload the site
+target: account
+premise:                                  # checked again after approval; if false, the run ends
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  webAcl: { type: string, default: "", max: 128, description: Its name; empty for the only one }
+  scope: { type: string, default: REGIONAL, choices: [REGIONAL, CLOUDFRONT],
+           description: CLOUDFRONT needs the region us-east-1 }
+  ipSet: { type: string, default: tasuki-block, max: 128, description: The IP set that a rule of it blocks }
+  share: { type: int, default: 5, min: 2, max: 100,
+           description: The percentage of requests from which an address is blocked }
+  spare: { type: list, of: string, default: [], description: Addresses that are never blocked such as of partners }
+  keepFor: { type: duration, default: 24h, min: 5s, max: 7d, description: How long they stay blocked }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: cloudwatch                    # the metrics of CloudFront's web ACLs have no Region
+    when: alert.labels.namespace == "AWS/WAFV2" && alert.labels.metric in ["AllowedRequests", "BlockedRequests"]
+    target: ${alert.account}
+    with: { webAcl: "${alert.labels.?WebACL}", scope: "${has(alert.labels.Region) ? 'REGIONAL' : 'CLOUDFRONT'}",
+            alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+  - source: cloudwatch
+    when: alert.labels.namespace == "AWS/DDoSProtection" && alert.labels.metric == "DDoSDetected"
+    target: ${alert.account}
+    with: { scope: "${alert.labels.?ResourceArn.orValue('').contains(':cloudfront:') ? 'CLOUDFRONT' : 'REGIONAL'}",
+            alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+
+steps:
+  # Look.
+  - id: traffic
+    run: waf-traffic
+    with: { webAcl: "${params.webAcl}", scope: "${params.scope}", ipSet: "${params.ipSet}", share: "${params.share}",
+            region: "${params.region}" }
+  - set:                                  # a private address is a proxy of your own
+      sources: >-
+        steps.traffic.heavy.filter(ip, !(ip in params.spare) && !ip.matches(":|^(10|127|192[.]168|172[.](1[6-9]|2[0-9]|3[01]))[.]"))
+  - when: size(vars.sources) == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        Of ${steps.traffic.sampled} sampled requests that ${steps.traffic.name} let through, no address that may be blocked sent
+        ${params.share} % and 20 at least. Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. Against many
+        addresses add a rate rule or a challenge, first as Count. With Shield Advanced, call its response team.
+  - when: steps.traffic.setId == ""
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.sources.join(", ")} each send ${params.share} % or more, but no rule of ${steps.traffic.name} blocks an IP set
+        ${params.ipSet}. Make the set (IPv4) and a first rule that blocks it, and start again.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.sources.join(", ")} each send ${params.share} % or more of what ${steps.traffic.name} lets through. Paths asked
+        most: ${listed(steps.traffic.paths, "none stands out")}. It would block them for ${params.keepFor.getHours()} hours.
+        Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
+
+  # One question covers the block and its end. Other runs may add to the set meanwhile.
+  - id: before
+    action: aws.call
+    with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
+            params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}" } }
+    evidence: The IP set before the change
+  - set: { added: 'vars.sources.map(ip, ip + "/32").filter(cidr, !(cidr in steps.before.ipSet.addresses))' }
+  - assert: size(vars.added) > 0
+    message: These addresses are in ${params.ipSet} already. If they still get through, an earlier rule allows them.
+  - id: mitigate
+    title: Block the addresses for a while
+    gate: >-
+      Block ${vars.added.join(", ")} for ${params.keepFor.getHours()} hours, wherever ${params.ipSet} is used?
+      Everybody behind these addresses is locked out, customers too, if the rule of that set blocks and does not only count.
+    lock: address/${vars.added[0]}
+    steps:
+      - id: add                           # WAF refuses if somebody has changed the set since it was read
+        title: Add them to ${params.ipSet}
+        action: aws.call
+        with: { service: wafv2, operation: UpdateIPSet, region: "${params.region}",
+                params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}",
+                          addresses: "${steps.before.ipSet.addresses + vars.added}", lockToken: "${steps.before.lockToken}",
+                          description: "${optional.ofNonZeroValue(steps.before.ipSet.description)}" } }
+        undo: { none: They are taken out however the run ends. }
+      - id: inSet
+        action: aws.call
+        with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
+                params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}" } }
+        keep: { all: "vars.added.all(cidr, cidr in result.ipSet.addresses)" }
+        until: result.all
+        within: 5m
+      - wait: ${params.keepFor}
+    finally:
+      - id: release
+        run: waf-addresses-remove
+        with: { name: "${params.ipSet}", id: "${steps.traffic.setId}", scope: "${params.scope}", addresses: "${vars.added}",
+                region: "${params.region}" }
+  - finish:
+      outcome: done
+      message: ${vars.added.join(", ")} were blocked, and are let in again. A rate rule would stop the next flood by itself.

@@ -1,0 +1,132 @@
+runbook: hybrid-link-failover
+title: Send traffic to your own sites over the backup link
+category: network
+owner: "@platform-sre"
+summary: >-
+  For Direct Connect and VPN behind a Transit Gateway, where BGP does not fail over by itself. If two people agree, it
+  points up to 20 routes of one route table at the backup. They stay there: static routes win over BGP, so a person has
+  to go back once the link has been stable for half an hour. The way back from your site, the carrier and cases with AWS
+  are left to a person. Pods on hybrid nodes run on while they are cut off; do not replace those nodes.
+symptoms:
+  - Direct Connect is down
+  - VPN tunnel is down
+  - on-premises data centre cannot be reached through the Transit Gateway
+target: account
+premise:                                  # checked again after approval; if false, the run ends
+  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+parameters:
+  link: { type: string, max: 100,
+          description: "What fails: id of an attachment or VPN, or direct-connect-gateway for the only one" }
+  backup: { type: string, default: "", max: 100,
+            description: Id of the attachment that takes over; empty for the only other }
+  routeTable: { type: string, default: "", max: 100,
+                description: The route table of the Transit Gateway; empty for the only one }
+  host: { type: string, optional: true, max: 253, description: A server at your site that has to answer afterwards }
+  port: { type: int, default: 443, min: 1, max: 65535, description: Its port }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: cloudwatch
+    when: >-
+      alert.labels.namespace in ["AWS/DX", "AWS/VPN"]
+      && alert.labels.metric in ["ConnectionState", "VirtualInterfaceBgpStatus", "TunnelState"]
+    target: ${alert.account}
+    with: { link: "${alert.labels.namespace == 'AWS/DX' ? 'direct-connect-gateway' : alert.labels.VpnId}",
+            alarm: "${alert.name}", region: "${alert.region}" }
+    start: propose
+
+steps:
+  # Look.
+  - { id: links, run: link-pair,
+      with: { link: "${params.link}", backup: "${params.backup}", routeTable: "${params.routeTable}", region: "${params.region}" } }
+  - id: routes
+    action: aws.call
+    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+            params: { transitGatewayRouteTableId: "${steps.links.table}",
+                      filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.primary}"] } ] } }
+    evidence: The routes over the failing link
+    keep:
+      static: result.routes.filter(r, r.destinationCidrBlock != "" && r.type == "static").map(r, r.destinationCidrBlock)
+      learnt: result.routes.filter(r, r.destinationCidrBlock != "" && r.type != "static").map(r, r.destinationCidrBlock)
+  - set: { networks: steps.routes.static + steps.routes.learnt }
+  - when: size(vars.networks) == 0
+    finish:
+      outcome: no-action
+      message: >-
+        No network in ${steps.links.table} is routed over ${steps.links.primary}; BGP may have failed over by itself. Look at
+        the load of the backup and at routes of prefix lists, and tell the carrier.
+  - assert: size(vars.networks) <= 20
+    message: >-
+      ${size(vars.networks)} routes go over the link, and a run moves 20 at most. Withdraw them by BGP at your router.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.networks.join(", ")} still go over ${steps.links.primary}. It would route them over ${steps.links.backup}
+        (${steps.links.kind}). Look at whether the link is really down and not just one of its tunnels or connections, and at
+        the load: a VPN tunnel usually carries 1.25 Gbit/s at most.
+
+  # Change.
+  - id: move
+    title: Route over ${steps.links.backup}
+    gate: >-
+      Route ${vars.networks.join(", ")} over ${steps.links.backup} (${steps.links.kind})? It has to carry all of that traffic,
+      and your site has to answer over it too. Nothing goes back by itself.
+    lock: route-table/${steps.links.table}
+    steps:
+      - id: statics
+        foreach: { in: steps.routes.static, as: network, max: 20 }
+        steps:
+          - id: replace
+            title: Point ${network} at the backup
+            action: aws.call
+            with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+                    params: { transitGatewayRouteTableId: "${steps.links.table}", destinationCidrBlock: "${network}",
+                              transitGatewayAttachmentId: "${steps.links.backup}" } }
+            undo:
+              - id: replaceBack
+                title: Point it at the first link again
+                action: aws.call
+                with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+                        params: { transitGatewayRouteTableId: "${steps.links.table}",
+                                  destinationCidrBlock: "${network}", transitGatewayAttachmentId: "${steps.links.primary}" } }
+      - id: learnts
+        foreach: { in: steps.routes.learnt, as: network, max: 20 }
+        steps:
+          - id: cover
+            title: Cover ${network} with a static route
+            action: aws.call
+            with: { service: ec2, operation: CreateTransitGatewayRoute, region: "${params.region}",
+                    params: { transitGatewayRouteTableId: "${steps.links.table}", destinationCidrBlock: "${network}",
+                              transitGatewayAttachmentId: "${steps.links.backup}" } }
+            undo:
+              - id: uncover
+                title: Delete the static route
+                action: aws.call
+                with: { service: ec2, operation: DeleteTransitGatewayRoute, region: "${params.region}",
+                        params: { transitGatewayRouteTableId: "${steps.links.table}",
+                                  destinationCidrBlock: "${network}" } }
+
+  # Verify.
+  - id: moved
+    title: The routes over the backup are active
+    action: aws.call
+    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+            params: { transitGatewayRouteTableId: "${steps.links.table}",
+                      filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.backup}"] } ] } }
+    keep: { all: 'vars.networks.all(n, result.routes.exists(r, r.destinationCidrBlock == n && r.state == "active"))' }
+    until: result.all
+    within: 5m
+  - id: answers
+    title: Your site answers
+    when: params.host.hasValue()
+    action: tcp.probe
+    with: { host: "${params.host.value()}", port: "${params.port}" }
+    until: result.ok
+    within: 5m
+  - finish:
+      outcome: done
+      message: >-
+        The routes go over ${steps.links.backup}. Tell the carrier. To go back, in ${steps.links.table} delete the static routes
+        (${listed(steps.routes.learnt, "none")}), and point these at ${steps.links.primary}: ${listed(steps.routes.static, "none")}.

@@ -1,0 +1,123 @@
+runbook: asg-scale-recover
+title: Let an Auto Scaling group grow again
+category: node
+owner: "@platform-sre"
+summary: >-
+  Says why a group launches nothing. If a person agrees, it makes one change, which stays: it resumes launching, raises
+  the maximum by half, takes a broken default version of the launch template back, or adds subnets that you name. Of a
+  managed node group it only raises the maximum, through EKS. Quotas, Spot, KMS keys, lifecycle hooks and nodes that do
+  not join are left to a person or another runbook.
+symptoms:
+  - Auto Scaling group does not scale out
+  - instances fail to launch
+  - node group is at its maximum size
+target: account
+lock: group/${params.group}
+premise:                                  # checked again after approval; if false, the run ends
+  - group-cannot-grow: { group: "${params.group}", region: "${params.region}" }
+parameters:
+  group: { type: string, max: 255, description: Name of the Auto Scaling group }
+  addSubnets: { type: list, of: string, default: [], max: 6, description: Subnets of the same VPC that have room }
+  toVersion: { type: int, optional: true, min: 1, description: A version of the launch template that works }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: eventbridge                   # a lack of Spot is for spot-shortage-fallback
+    when: alert.name == "EC2 Instance Launch Unsuccessful" && !alert.detail.?StatusMessage.orValue("").contains("Spot")
+    target: ${alert.account}
+    with: { group: "${alert.detail.AutoScalingGroupName}", region: "${alert.region}" }
+    start: propose
+  - source: cloudwatch
+    when: alert.labels.metric in ["GroupInServiceInstances", "GroupDesiredCapacity", "GroupPendingInstances"]
+    target: ${alert.account}
+    with: { group: "${alert.labels.AutoScalingGroupName}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - { id: group, run: group-state, with: { group: "${params.group}", region: "${params.region}" } }
+  - when: "!steps.group.stuck"
+    finish:
+      outcome: no-action
+      message: ${params.group} has the ${steps.group.desired} instances it wants, and may grow. Look at its autoscaler.
+  - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
+  - id: template                          # a group that names $Latest or a number does not follow the default
+    when: steps.launch.cause == "template" && steps.group.followsDefault != ""
+    action: aws.call
+    with: { service: ec2, operation: DescribeLaunchTemplates, region: "${params.region}",
+            params: { launchTemplateIds: ["${steps.group.followsDefault}"] } }
+    keep: { version: "result.launchTemplates[0].defaultVersionNumber" }
+
+decide:
+  - set: { current: steps.template.version.orValue(0), most: "steps.group.most + max([1, steps.group.most / 2])" }
+  - set: { version: params.toVersion.orValue(vars.current - 1) }
+  - set:                                  # a maximum of 0 means that somebody has switched the group off
+      remedy: >-
+        steps.group.suspended ? "resume"
+        : steps.group.serving >= steps.group.desired ? (steps.group.most > 0 ? "maximum" : "")
+        : steps.group.nodeGroup != "" ? ""
+        : vars.current > 0 && vars.version > 0 ? "template"
+        : steps.launch.cause in ["capacity", "addresses"] && size(params.addSubnets) > 0 ? "subnets" : ""
+  - when: vars.remedy == ""
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.group} has ${steps.group.serving} of ${steps.group.desired} instances (maximum ${steps.group.most}).
+        Its last launch failed with: ${listed(steps.launch.error, "nothing")}. ${steps.launch.advice.en}
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.group} has ${steps.group.serving} of ${steps.group.desired} instances (maximum ${steps.group.most}).
+        Its last launch failed with: ${listed(steps.launch.error, "nothing")}. It would
+        ${{"resume": "resume launching, which is suspended", "maximum": "raise the maximum to " + string(vars.most),
+        "template": "go back to version " + string(vars.version) + " of the launch template",
+        "subnets": "add the subnets"}[vars.remedy]}. Look at who changed the group last, and why.
+
+act:
+  - id: resume
+    title: Resume launching
+    when: vars.remedy == "resume"
+    gate: Let ${params.group} launch instances again? Somebody, or AWS after a day of failures, has suspended that.
+    action: aws.call
+    with: { service: autoscaling, operation: ResumeProcesses, region: "${params.region}",
+            params: { autoScalingGroupName: "${params.group}", scalingProcesses: [Launch] } }
+    undo:
+      - id: suspend
+        title: Suspend launching again
+        action: aws.call
+        with: { service: autoscaling, operation: SuspendProcesses, region: "${params.region}",
+                params: { autoScalingGroupName: "${params.group}", scalingProcesses: [Launch] } }
+  - id: back
+    title: Make version ${vars.version} the default of the launch template
+    when: vars.remedy == "template"
+    gate: >-
+      Launch from version ${vars.version} in place of ${vars.current}? That holds for all who use this template's
+      default.
+    action: aws.call
+    with: { service: ec2, operation: ModifyLaunchTemplate, region: "${params.region}",
+            params: { launchTemplateId: "${steps.group.followsDefault}", defaultVersion: "${string(vars.version)}" } }
+    undo:
+      - id: forward
+        title: Set the default version back
+        action: aws.call
+        with: { service: ec2, operation: ModifyLaunchTemplate, region: "${params.region}",
+                params: { launchTemplateId: "${steps.group.followsDefault}", defaultVersion: "${string(vars.current)}" } }
+  - id: widen
+    title: Give the group more room
+    when: vars.remedy in ["maximum", "subnets"]
+    gate: >-
+      Give ${params.group} a maximum of ${vars.remedy == "maximum" ? vars.most : steps.group.most} (now ${steps.group.most})?
+      New subnets: ${vars.remedy == "subnets" ? params.addSubnets.join(", ") : "none"}. More instances cost more, and a
+      new zone makes the group move instances there.
+    run: group-widen
+    with: { group: "${params.group}", cluster: "${steps.group.cluster}", nodeGroup: "${steps.group.nodeGroup}",
+            from: "${steps.group.most}", to: "${vars.remedy == 'maximum' ? vars.most : steps.group.most}",
+            subnets: "${steps.group.subnets}", added: "${vars.remedy == 'subnets' ? params.addSubnets : []}",
+            region: "${params.region}" }
+
+verify:
+  - { id: full, run: group-fills,
+      with: { group: "${params.group}", most: "${vars.remedy == 'maximum' ? vars.most : 0}", region: "${params.region}" } }
+  - finish:
+      outcome: done
+      message: ${params.group} has the instances it wants. Put the change into its code, and see that new nodes join.

@@ -1,0 +1,126 @@
+runbook: ec2-impaired-recover
+title: Recover an EC2 instance that fails its status checks
+category: node
+owner: "@platform-sre"
+summary: >-
+  Saves the console output and looks for a kernel panic. If a person agrees, it takes snapshots and reboots a hung
+  system, or stops and starts the instance, which moves it off a bad host. The snapshots stay. It never stops a member
+  of an Auto Scaling group or a Spot instance; for a node use node-replace. Repairing a disk is left to a person.
+symptoms:
+  - EC2 status check failed
+  - kernel panic
+  - server is frozen and SSH does not answer
+  - hardware of the host is degraded
+target: account
+lock: instance/${params.instance}
+premise:                                  # checked again after approval; if false, the run ends
+  - ec2-impaired: { instance: "${params.instance}", region: "${params.region}" }
+parameters:
+  instance: { type: string, pattern: "i-[0-9a-f]{8,17}", description: Its id }
+  move: { type: bool, default: false, description: Stop and start it even where a reboot might do }
+  loseLocalDisks: { type: bool, default: false, description: Accept that a stop erases its instance store }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+  steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long the checks must pass at the end }
+triggers:
+  - source: cloudwatch
+    when: >-
+      has(alert.labels.InstanceId) && alert.labels.metric in
+      ["StatusCheckFailed", "StatusCheckFailed_System", "StatusCheckFailed_Instance", "StatusCheckFailed_AttachedEBS"]
+    target: ${alert.account}
+    with: { instance: "${alert.labels.InstanceId}", region: "${alert.region}" }
+    start: propose
+  - source: health
+    when: alert.name in ["AWS_EC2_INSTANCE_STOP_SCHEDULED", "AWS_EC2_PERSISTENT_INSTANCE_RETIREMENT_SCHEDULED"]
+    target: ${alert.account}
+    with: { instance: "${alert.labels.entity}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - { id: checks, run: ec2-checks, with: { instance: "${params.instance}", region: "${params.region}" } }
+  - when: "!steps.checks.host && !steps.checks.system"
+    finish:
+      outcome: no-action
+      message: ${params.instance} is ${steps.checks.phase} and fails no check. Look at its network and its services.
+  - { id: machine, run: ec2-machine, with: { instance: "${params.instance}", region: "${params.region}" } }
+
+decide:
+  - set: { move: params.move || steps.checks.host }
+  - when: vars.move && !steps.machine.stoppable
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.instance} needs another host, but is in an Auto Scaling group, is a Spot instance, or has no EBS root.
+        Replace it: a node with node-replace or node-retire, another member by setting it to Unhealthy in its group.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.instance} (${steps.machine.type}, image ${steps.machine.image})
+        ${steps.checks.host ? "has a host or volume that fails or is to be retired" : "has a system that does not answer"}.
+        Its console shows ${steps.machine.panic ? "a" : "no"} kernel panic. It would take snapshots and
+        ${vars.move ? "stop and start it" : "reboot it"}. Look at the console output, and at others with this image.
+  - assert: "!vars.move || !steps.machine.localDisks || params.loseLocalDisks"
+    message: A stop erases the instance store of ${params.instance}. Copy it, or give loseLocalDisks=true.
+
+act:
+  - id: recover
+    title: Take snapshots, and restart the instance
+    gate: >-
+      ${vars.move ? "Stop and start" : "Reboot"} ${params.instance}? It is away for some minutes, and its memory is lost.
+      ${vars.move ? "So are its instance store and a public address that is not elastic." : "Disks and addresses stay."}
+    steps:
+      - id: snapshots
+        title: Take snapshots of its volumes
+        action: aws.call
+        with: { service: ec2, operation: CreateSnapshots, region: "${params.region}",
+                params: { instanceSpecification: { instanceId: "${params.instance}" }, description: "Tasuki ${run.id}" } }
+      - id: reboot
+        title: Reboot it
+        when: "!vars.move"
+        action: aws.call
+        with: { service: ec2, operation: RebootInstances, region: "${params.region}",
+                params: { instanceIds: ["${params.instance}"] } }
+        undo: { none: A reboot cannot be taken back. }
+      - when: vars.move
+        steps:
+          - id: stop                      # undo: started again, on a person's order
+            title: Stop it, by force if it does not shut down
+            action: aws.call
+            with: { service: ec2, operation: StopInstances, region: "${params.region}",
+                    params: { instanceIds: ["${params.instance}"], force: true } }
+          - id: stopped
+            action: aws.call
+            with: { service: ec2, operation: DescribeInstances, region: "${params.region}", waiter: InstanceStopped,
+                    params: { instanceIds: ["${params.instance}"] } }
+            keep: { requests: result.requestIds }
+            timeout: 20m
+          - id: start
+            title: Start it on another host
+            action: aws.call
+            with: { service: ec2, operation: StartInstances, region: "${params.region}",
+                    params: { instanceIds: ["${params.instance}"] } }
+            undo: { none: It ran before. }
+
+verify:
+  - id: passes
+    title: The status checks pass
+    action: aws.call
+    with: { service: ec2, operation: DescribeInstanceStatus, region: "${params.region}",
+            params: { instanceIds: ["${params.instance}"] } }
+    keep:
+      ok: >-
+        result.instanceStatuses.exists(s, s.systemStatus.status == "ok" && s.instanceStatus.status == "ok"
+        && s.attachedEbsStatus.status != "impaired")
+    until: result.ok
+    every: ${min([params.steady, duration("1m")])}
+    stable: ${params.steady}
+    within: 30m
+    on-timeout: continue
+  - when: state.passes != "done"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.instance} still fails its checks. After a reboot, start again with move=true. Otherwise its system is
+        damaged: attach its root volume to another instance, or go back to an earlier image.
+  - finish: { outcome: done, message: "${params.instance} passes its checks. Try its services, then delete the snapshots." }

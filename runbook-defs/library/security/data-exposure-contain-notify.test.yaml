@@ -1,0 +1,65 @@
+test: data-exposure-contain-notify
+given:
+  params: { name: customers }
+  answers:
+    acl: {}
+    policy: { policyStatus: { isPublic: true } }
+    blocked: { error: not-found }
+    trail: {}
+    bucketClosed: { publicAccessBlockConfiguration: { ignorePublicAcls: true, restrictPublicBuckets: true } }
+    ebs: { createVolumePermissions: [ { group: all } ] }
+    db: { dbSnapshotAttributesResult: { dbSnapshotAttributes: [ { attributeValues: [all] } ] } }
+    cluster: { dbClusterSnapshotAttributesResult: { dbClusterSnapshotAttributes: [ { attributeValues: [all] } ] } }
+    volumeClosed: {}
+    databaseClosed: {}
+    auroraClosed: {}
+cases:
+  - name: diagnose says that it is open
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: open to everybody }
+  - name: a bucket is closed, and the reports are followed up
+    people:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: contents, by: jiro, answer: { japan: true, europe: true, cards: true, basis: 900 rows. } }
+      - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
+    expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-04T09:00 }
+  - name: an abort does not open a snapshot again
+    params: { kind: ebs-snapshot }
+    people:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: contents, by: taro, choose: abort, reason: later }
+    expect: { outcome: aborted, ran: [close/volume], undone: [] }
+  - name: a snapshot of RDS without such data needs no report
+    params: { kind: db-snapshot }
+    people:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: contents, by: jiro, answer: { japan: false, europe: false, cards: false, basis: Test data. } }
+    expect: { outcome: done, ran: [close/database] }
+  - name: a snapshot of a cluster is closed
+    params: { kind: cluster-snapshot }
+    people:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: contents, by: taro, choose: abort, reason: later }
+    expect: { ran: [close/aurora] }
+  - name: a public policy that is blocked is not public
+    answers: { blocked: { publicAccessBlockConfiguration: { restrictPublicBuckets: true } } }
+    expect: { outcome: no-action, ran: [] }
+  - name: what cannot be read is not called closed
+    answers: { policy: { error: denied } }
+    expect: { outcome: refused, message: may be public }
+  - name: somebody closes it while people think
+    answers: { exposure-open/access/policy: [ { policyStatus: { isPublic: true } }, { error: not-found } ] }
+    people: [ { at: close, by: hanako, approve: true }, { at: close, by: taro, approve: true } ]
+    expect: { outcome: no-action, ran: [], message: reportOnly }
+  - name: after a theft only the reports are left
+    alert: { source: guardduty, name: "Exfiltration:S3/AnomalousBehavior", account: "111122223333", labels: { bucket: customers } }
+    expect: { starts: { start: propose, params: { name: customers, reportOnly: true } } }
+  - name: Access Analyzer names a snapshot
+    alert: { source: eventbridge, name: Access Analyzer Finding, account: "111122223333",
+             detail: { isPublic: true, status: ACTIVE, resourceType: "AWS::EC2::Snapshot",
+                       resource: "arn:aws:ec2:eu-west-1::snapshot/snap-1" } }
+    expect: { starts: { start: propose, params: { name: snap-1, kind: ebs-snapshot } } }

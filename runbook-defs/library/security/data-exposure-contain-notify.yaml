@@ -1,0 +1,109 @@
+runbook: data-exposure-contain-notify
+title: Close data that is public, and see who must be told
+category: security
+owner: "@platform-sre"
+summary: >-
+  For a bucket of S3, or a snapshot of EBS, RDS or Aurora. Saves who may read it and, if two people agree, takes public
+  access away; no undo opens it again. Then it asks what was in it, names the reports that may be due, and waits until
+  they are sent. Lawyers decide, and people send them. Access by named accounts, public databases and finding out who
+  has read the data are left to a person.
+symptoms:
+  - bucket or snapshot is public
+  - personal data of customers has leaked
+  - data breach must be reported to the authority
+target: account
+premise:                                  # checked again after approval; if false, the run ends
+  - exposure-open: { name: "${params.name}", kind: "${params.kind}", anyway: "${params.reportOnly}",
+                     region: "${params.region}" }
+parameters:
+  name: { type: string, max: 255, description: Name of the bucket or id of the snapshot }
+  kind: { type: string, default: bucket, choices: [bucket, ebs-snapshot, db-snapshot, cluster-snapshot],
+          description: What it names }
+  reportOnly: { type: bool, default: false, description: Go on to the reports even if it is not public }
+  knownAt: { type: timestamp, optional: true, description: When you learnt of it; else the start of the run }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: guardduty
+    when: >-
+      has(alert.labels.bucket) && alert.name in ["Policy:S3/BucketAnonymousAccessGranted",
+      "Policy:S3/BucketPublicAccessGranted", "Policy:S3/BucketBlockPublicAccessDisabled",
+      "Exfiltration:S3/AnomalousBehavior", "Exfiltration:S3/MaliciousIPCaller"]
+    target: ${alert.account}
+    with: { name: "${alert.labels.bucket}", reportOnly: "${alert.name.startsWith('Exfiltration')}",
+            knownAt: "${alert.startsAt}", region: "${alert.region}" }
+    start: propose
+  - source: eventbridge
+    when: >-
+      alert.name == "Access Analyzer Finding" && alert.detail.isPublic && alert.detail.status == "ACTIVE"
+      && alert.detail.resourceType in ["AWS::S3::Bucket", "AWS::EC2::Snapshot", "AWS::RDS::DBSnapshot", "AWS::RDS::DBClusterSnapshot"]
+    target: ${alert.detail.?accountId.orValue(alert.account)}
+    with:
+      name: ${[string(alert.detail.resource).replace("/", ":").split(":")].map(parts, parts[size(parts) - 1])[0]}
+      kind: >-
+        ${{"AWS::S3::Bucket": "bucket", "AWS::EC2::Snapshot": "ebs-snapshot", "AWS::RDS::DBSnapshot": "db-snapshot",
+        "AWS::RDS::DBClusterSnapshot": "cluster-snapshot"}[string(alert.detail.resourceType)]}
+      knownAt: ${alert.startsAt}
+      region: ${alert.region}
+    start: propose
+
+steps:
+  # Look.
+  - { id: access, run: exposure-state,
+      with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" } }
+  - when: "!steps.access.open && !params.reportOnly"
+    finish:
+      outcome: no-action
+      message: ${params.name} is not public. If it was, or data was taken otherwise, start again with reportOnly=true.
+  - { id: changes, run: recent-changes, with: { resource: "${params.name}", window: 90d, region: "${params.region}" } }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.name} is ${steps.access.open ? "open to everybody, and it would close it" : "not public"}. It would ask
+        which reports are due. Changes in 90 days: ${listed(steps.changes.changes, "none was found")}. Look at what is in
+        it, and save its access logs. If somebody has signed in to take data, run compromised-identity-contain.
+
+  # Contain.
+  - id: close
+    title: Take public access away
+    when: steps.access.open
+    gate: Take public access to ${params.name} away? A website that is served from it stops. No undo opens it again.
+    lock: exposure/${params.name}
+    run: exposure-close
+    with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" }
+
+  # Report. The clocks run from when it was known, not from when it is proven.
+  - set: { known: params.knownAt.orValue(run.started) }
+  - id: contents
+    ask:
+      who: ["@owner"]
+      text: What could strangers read in ${params.name}? Ask your lawyers, and say yes where you are not sure.
+      fields:
+        japan: { type: bool, description: Personal data under the law of Japan }
+        europe: { type: bool, description: Personal data under the GDPR }
+        cards: { type: bool, description: Data of payment cards }
+        basis: { type: text, description: How you know and how many records there are }
+      within: 12h
+  - id: reported
+    when: steps.contents.japan || steps.contents.europe || steps.contents.cards
+    ask:
+      who: ["@owner"]
+      text: >-
+        Send the first reports, or have lawyers waive them.
+        ${steps.contents.cards ? "Acquirer and card brands: at once." : ""}
+        ${steps.contents.europe ? "Supervisory authority (GDPR): by " + string(vars.known + duration("72h")) + "." : ""}
+        ${steps.contents.japan ? "Personal Information Protection Commission: by " + string(vars.known + duration("72h"))
+        + ", two days later at most." : ""}
+      checklist:
+        - Each report is sent, or waived with a reason.
+        - It is decided how the people concerned and customers with contracts are told.
+      fields:
+        proof: { type: string, max: 300, description: A ticket or URL that shows it }
+      within: 24h
+  - finish:
+      outcome: done
+      message: >-
+        ${params.name} is not public. ${steps.contents.by} says: ${steps.contents.basis}
+        ${steps.contents.japan ? "The final report in Japan is due by " + string(vars.known + duration("720h"))
+        + ", or 30 days later after an attack. This run does not remind you." : ""}

@@ -1,0 +1,88 @@
+runbook: leaked-secret-rotate
+title: Replace a secret or a TLS key that has leaked
+category: security
+owner: "@platform-sre"
+summary: >-
+  Saves who has read it. If a person agrees, Secrets Manager rotates the secret, or cert-manager issues a certificate
+  with a new key; a secret without rotation gets its value from a person. Then it restarts the Deployments that you
+  name, and waits until a person has made the old one invalid. It never sees a value, and never brings the old one
+  back. For an access key of IAM use compromised-identity-contain. Other Kubernetes Secrets are left to a person.
+symptoms:
+  - password or API token was pushed to GitHub
+  - secret has leaked and must be rotated
+  - private key of a certificate was stolen
+target: account
+max-duration: 6h                          # waits, holds and waiting for people do not count
+lock: secret/${params.secret}${params.certificate}
+premise:                                  # checked again after approval; if false, the run ends
+  - secret-not-rotated: { secret: "${params.secret}", region: "${params.region}" }
+parameters:
+  secret: { type: string, default: "", max: 512, description: Name or ARN in Secrets Manager }
+  certificate: { type: string, default: "", pattern: "[-a-z0-9.]*", description: Or a Certificate of cert-manager }
+  cluster: { type: cluster, optional: true, description: Of the certificate and the Deployments }
+  namespace: { type: name, default: default, description: Their namespace }
+  restart: { type: list, of: name, default: [], max: 20, description: Deployments that read it only at their start }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+triggers:
+  - source: guardduty                     # no finding names the secret, so the diagnosis asks for it
+    when: >-
+      alert.name in ["CredentialAccess:RDS/AnomalousBehavior.SuccessfulBruteForce",
+      "CredentialAccess:RDS/MaliciousIPCaller.SuccessfulLogin", "CredentialAccess:RDS/TorIPCaller.SuccessfulLogin"]
+    target: ${alert.account}
+    with: { region: "${alert.region}" }
+
+steps:
+  # Look.
+  - when: (params.secret == "") == (params.certificate == "")
+    finish:
+      outcome: handed-over
+      message: >-
+        Find out what has leaked, such as the login that the finding names, and give either "secret" or "certificate".
+  - assert: params.cluster.hasValue() || (params.certificate == "" && size(params.restart) == 0)
+    message: A certificate and Deployments need "cluster".
+
+  # Replace. Each of these two has its finding and its question.
+  - id: secret
+    when: params.secret != ""
+    run: secret-replace
+    with: { secret: "${params.secret}", region: "${params.region}" }
+  - id: key
+    when: params.certificate != ""
+    target: ${params.cluster.value()}
+    run: secret-key-reissue
+    with: { namespace: "${params.namespace}", certificate: "${params.certificate}" }
+  - id: consumers
+    title: Restart what still has the old one
+    when: size(params.restart) > 0
+    gate: >-
+      Restart ${params.restart.join(", ")} in ${params.namespace}, one after the other? If an operator copies the secret
+      into the cluster, agree only once it has copied the new one.
+    target: ${params.cluster.value()}
+    foreach: { in: params.restart, as: name, max: 20 }
+    steps:
+      - id: restart
+        title: Restart ${name}
+        action: kubernetes.rollout
+        with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${name}" }
+        undo: { none: A restart cannot be taken back. }
+      - { id: healthy, run: workload-healthy,
+          with: { namespace: "${params.namespace}", workload: "Deployment/${name}", steady: 5s } }
+
+  # A new value does not make the old one invalid.
+  - id: revoked
+    ask:
+      who: ["@owner"]
+      text: >-
+        ${params.secret}${params.certificate} is new, but the leaked one may still work. Revoke the token or certificate
+        where it was issued. A rotation with two alternating users keeps the old password: rotate once more.
+      checklist:
+        - The old one was tried, and is refused.
+        - Sessions that were opened with it are ended.
+      fields:
+        proof: { type: string, max: 300, description: A ticket or URL that shows it; never the value }
+      within: 4h
+  - finish:
+      outcome: done
+      message: >-
+        ${params.secret}${params.certificate} is replaced, and ${steps.revoked.by} has revoked the old one
+        (${steps.revoked.proof}). Look at what was done with it, and close the way by which it leaked.

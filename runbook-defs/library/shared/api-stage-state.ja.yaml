@@ -1,0 +1,8 @@
+texts: ja
+title: REST API ステージの設定と応答状況を取得
+parameters.api: 名前または ID
+parameters.stage: ステージ。空なら唯一のステージ
+parameters.region: リージョン。空なら対象のリージョン
+assert-1.message: ${params.api} に該当する REST API は ${size(steps.apis.found)} 件です。ID を指定してください。
+stages.evidence: 変更前のステージ
+assert-2.message: stage を指定してください（${listed(steps.stages.names, "ステージがありません")}）。

@@ -1,0 +1,65 @@
+block: cache-scale-up
+title: Ask, and give a replication group of ElastiCache the next node size
+summary: Ends the run in a diagnosis, and where larger nodes would not help.
+parameters:
+  node: { type: string, description: One of its nodes }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: node
+    action: aws.call
+    with: { service: elasticache, operation: DescribeCacheClusters, region: "${params.region}",
+            params: { cacheClusterId: "${params.node}" } }
+    evidence: The node before its change
+    keep:
+      group: result.cacheClusters[0].replicationGroupId
+      size: result.cacheClusters[0].cacheNodeType
+      idle: result.cacheClusters[0].cacheClusterStatus == "available"
+  - assert: steps.node.group != "" && steps.node.idle
+    message: ${params.node} is in no replication group, or is being changed already.
+  - id: memory
+    action: aws.metric
+    with: { namespace: AWS/ElastiCache, metric: DatabaseMemoryUsagePercentage, statistic: Maximum,
+            dimensions: { CacheClusterId: "${params.node}" }, region: "${params.region}" }
+  - id: sizes
+    action: aws.call
+    with: { service: elasticache, operation: ListAllowedNodeTypeModifications, region: "${params.region}",
+            params: { replicationGroupId: "${steps.node.group}" } }
+    keep:                                 # the smallest larger one of the same family
+      next: >-
+        ["small", "medium", "large", "xlarge", "2xlarge", "4xlarge", "8xlarge", "12xlarge", "16xlarge", "24xlarge"]
+        .map(name, steps.node.size.substring(0, steps.node.size.lastIndexOf(".") + 1) + name)
+        .filter(name, name in result.scaleUpModifications)[?0].orValue("")
+  - when: steps.memory.max < 80.0 || steps.sizes.next == ""
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.node} (${steps.node.size}) uses ${int(steps.memory.max)} % of its memory. Next size:
+        ${listed(steps.sizes.next, "none")}. Larger nodes only help memory, since one core runs all commands. Look at the
+        slow log and at large keys, and add shards or replicas.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.node} uses ${int(steps.memory.max)} % of its memory. It would change all nodes of ${steps.node.group} from
+        ${steps.node.size} to ${steps.sizes.next}. Look at keys without a time to live, and at the maxmemory-policy.
+  - id: enlarge
+    title: Change ${steps.node.group} to ${steps.sizes.next}
+    gate: >-
+      Change all nodes of ${steps.node.group} from ${steps.node.size} to ${steps.sizes.next}? That about doubles their cost,
+      applies pending changes too, and breaks connections for some seconds.
+    lock: cache/${steps.node.group}
+    action: aws.call
+    with: { service: elasticache, operation: ModifyReplicationGroup, region: "${params.region}",
+            params: { replicationGroupId: "${steps.node.group}", cacheNodeType: "${steps.sizes.next}",
+                      applyImmediately: true } }
+    undo: { none: The data may no longer fit into smaller nodes. }
+  - id: enlarged
+    title: The new nodes serve
+    action: aws.call
+    with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+            params: { replicationGroupId: "${steps.node.group}" } }
+    keep: { ready: 'result.replicationGroups.exists(g, g.status == "available" && g.cacheNodeType == steps.sizes.next)' }
+    until: result.ready
+    every: 1m
+    within: 2h

@@ -1,0 +1,13 @@
+texts: ja
+title: ルールの有効化、パイプの開始、または実行の redrive
+parameters.name: 名前または ARN
+parameters.kind: 対象の種類
+parameters.bus: ルールのイベントバス
+parameters.region: リージョン。空なら対象のリージョン
+enable.title: ルールを有効化
+start.title: パイプを開始
+stop.title: パイプを再び停止
+redrive.title: 実行を redrive
+redrive.undo: 実行済みのステップは取り消せません。
+ended.title: 実行の終了を確認
+assert-1.message: 実行は再び ${steps.ended.status} になりました（${steps.ended.error}）。先に原因を解消してください。

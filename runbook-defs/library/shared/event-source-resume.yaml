@@ -1,0 +1,62 @@
+block: event-source-resume
+title: Enable a rule, start a pipe or redrive an execution, and wait for it
+parameters:
+  name: { type: string, description: Its name or ARN }
+  kind: { type: string, description: What it names }
+  bus: { type: string, description: The bus of a rule }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - when: params.kind == "rule"
+    steps:
+      - id: enable                        # undo: disabled again, on a person's order
+        title: Enable the rule
+        action: aws.call
+        with: { service: events, operation: EnableRule, region: "${params.region}",
+                params: { name: "${params.name}", eventBusName: "${params.bus}" } }
+      - id: enabled
+        action: aws.call
+        with: { service: events, operation: DescribeRule, region: "${params.region}",
+                params: { name: "${params.name}", eventBusName: "${params.bus}" } }
+        keep: { status: result.state }
+        until: result.status == "ENABLED"
+        within: 2m
+  - when: params.kind == "pipe"
+    steps:
+      - id: start
+        title: Start the pipe
+        action: aws.call
+        with: { service: pipes, operation: StartPipe, region: "${params.region}",
+                params: { name: "${params.name}" } }
+        undo:
+          - id: stop
+            title: Stop the pipe again
+            action: aws.call
+            with: { service: pipes, operation: StopPipe, region: "${params.region}",
+                    params: { name: "${params.name}" } }
+      - id: started
+        action: aws.call
+        with: { service: pipes, operation: DescribePipe, region: "${params.region}",
+                params: { name: "${params.name}" } }
+        keep: { status: result.currentState }
+        until: result.status == "RUNNING"
+        within: 10m
+  - when: params.kind == "execution"
+    steps:
+      - id: redrive
+        title: Redrive the execution
+        action: aws.call
+        with: { service: stepfunctions, operation: RedriveExecution, region: "${params.region}",
+                params: { executionArn: "${params.name}" } }
+        undo: { none: What its steps have done cannot be taken back. }
+      - id: ended
+        title: The execution has ended
+        action: aws.call
+        with: { service: stepfunctions, operation: DescribeExecution, region: "${params.region}",
+                params: { executionArn: "${params.name}" } }
+        keep: { status: result.status, error: result.error, fresh: result.redriveDate >= run.started }
+        until: result.fresh && result.status != "RUNNING"
+        every: 1m
+        within: 6h
+      - assert: steps.ended.status == "SUCCEEDED"
+        message: The execution is ${steps.ended.status} again (${steps.ended.error}). Mend the cause first.
+        on-failure: hold

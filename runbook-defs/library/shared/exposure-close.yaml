@@ -1,0 +1,64 @@
+block: exposure-close
+title: Take public access to a bucket or snapshot away
+parameters:
+  name: { type: string, description: Its name or id }
+  kind: { type: string, description: What it names }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - when: params.kind == "bucket"
+    steps:
+      - id: bucket                        # its policy and ACL stay as they are, as evidence
+        title: Block all public access to the bucket
+        action: aws.call
+        with: { service: s3, operation: PutPublicAccessBlock, region: "${params.region}",
+                params: { bucket: "${params.name}", publicAccessBlockConfiguration: {
+                          blockPublicAcls: true, ignorePublicAcls: true, blockPublicPolicy: true, restrictPublicBuckets: true } } }
+        undo: { none: Only a person makes data public again. }
+      - id: bucketClosed
+        action: aws.call
+        with: { service: s3, operation: GetPublicAccessBlock, region: "${params.region}",
+                params: { bucket: "${params.name}" } }
+        until: result.publicAccessBlockConfiguration.ignorePublicAcls && result.publicAccessBlockConfiguration.restrictPublicBuckets
+        within: 5m
+  - when: params.kind == "ebs-snapshot"
+    steps:
+      - id: volume
+        title: Make the snapshot of EBS private
+        action: aws.call
+        with: { service: ec2, operation: ModifySnapshotAttribute, region: "${params.region}",
+                params: { snapshotId: "${params.name}", createVolumePermission: { remove: [ { group: all } ] } } }
+        undo: { none: Only a person makes data public again. }
+      - id: volumeClosed
+        action: aws.call
+        with: { service: ec2, operation: DescribeSnapshotAttribute, region: "${params.region}",
+                params: { snapshotId: "${params.name}", attribute: createVolumePermission } }
+        until: result.createVolumePermissions.all(p, p.group != "all")
+        within: 5m
+  - when: params.kind == "db-snapshot"
+    steps:
+      - id: database
+        title: Make the snapshot of RDS private
+        action: aws.call
+        with: { service: rds, operation: ModifyDBSnapshotAttribute, region: "${params.region}",
+                params: { dbSnapshotIdentifier: "${params.name}", attributeName: restore, valuesToRemove: [all] } }
+        undo: { none: Only a person makes data public again. }
+      - id: databaseClosed
+        action: aws.call
+        with: { service: rds, operation: DescribeDBSnapshotAttributes, region: "${params.region}",
+                params: { dbSnapshotIdentifier: "${params.name}" } }
+        until: result.dbSnapshotAttributesResult.dbSnapshotAttributes.all(a, !("all" in a.attributeValues))
+        within: 5m
+  - when: params.kind == "cluster-snapshot"
+    steps:
+      - id: aurora
+        title: Make the snapshot of the cluster private
+        action: aws.call
+        with: { service: rds, operation: ModifyDBClusterSnapshotAttribute, region: "${params.region}",
+                params: { dbClusterSnapshotIdentifier: "${params.name}", attributeName: restore, valuesToRemove: [all] } }
+        undo: { none: Only a person makes data public again. }
+      - id: auroraClosed
+        action: aws.call
+        with: { service: rds, operation: DescribeDBClusterSnapshotAttributes, region: "${params.region}",
+                params: { dbClusterSnapshotIdentifier: "${params.name}" } }
+        until: result.dbClusterSnapshotAttributesResult.dbClusterSnapshotAttributes.all(a, !("all" in a.attributeValues))
+        within: 5m

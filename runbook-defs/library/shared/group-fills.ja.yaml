@@ -1,0 +1,6 @@
+texts: ja
+title: グループが希望する台数になるまで待機
+parameters.group: グループ名
+parameters.most: 最低限必要な最大数
+parameters.region: リージョン。空なら対象のリージョン
+filled.title: ${params.group} の全インスタンスが稼働するまで確認

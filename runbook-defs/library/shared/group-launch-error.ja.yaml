@@ -1,0 +1,5 @@
+texts: ja
+title: グループの直近の起動が失敗した理由
+parameters.group: グループ名
+parameters.region: リージョン。空なら対象のリージョン
+activities.evidence: グループの直近のアクティビティ

@@ -1,0 +1,38 @@
+block: group-launch-error
+title: Why the last launch of a group failed
+parameters:
+  group: { type: string, description: Its name }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: activities                        # the newest come first
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeScalingActivities, region: "${params.region}", limit: 20,
+            params: { autoScalingGroupName: "${params.group}" } }
+    evidence: The last activities of the group
+    keep:
+      error: >-
+        result.activities.filter(a, a.description.startsWith("Launching") && a.statusCode in ["Successful", "Failed", "Cancelled"])
+        .map(a, a.statusCode == "Successful" ? "" : a.statusMessage)[?0].orValue("")
+  - set:
+      cause: >-
+        [["(?i)vCPU|LimitExceeded|quota|Max ?Spot ?Instance ?Count", "quota"], ["Spot|UnfulfillableCapacity", "spot"],
+        ["(?i)free addresses", "addresses"], ["(?i)sufficient.*capacity|not supported in your requested Avail", "capacity"],
+        ["KMS|Client.InternalError", "key"],
+        ["(?i)image id|launch template|security group|key pair|instance ?profile|device name", "template"]]
+        .filter(rule, steps.activities.error.matches(rule[0])).map(rule, rule[1])[?0].orValue("other")
+outputs:
+  error: steps.activities.error
+  cause: vars.cause
+  advice: >-
+    {"quota": {"en": "A quota is used up: run quota-raise.", "ja": "クォータの上限です。quota-raise を実行してください。"},
+    "spot": {"en": "Spot is short: run spot-shortage-fallback.", "ja": "スポットが不足しています。spot-shortage-fallback を実行してください。"},
+    "addresses": {"en": "Its subnets are full: give addSubnets, or add a node group in other subnets.",
+    "ja": "サブネットに空きがありません。addSubnets を指定するか、別のサブネットにノードグループを追加してください。"},
+    "capacity": {"en": "The zone lacks this type: give addSubnets of another zone, or add a group of another type.",
+    "ja": "ゾーンにこのタイプの在庫がありません。別ゾーンの addSubnets を指定するか、別タイプのグループを追加してください。"},
+    "key": {"en": "Look at the KMS key of its volumes: it must be enabled, and allow the role of Auto Scaling.",
+    "ja": "ボリュームの KMS キーが有効で、Auto Scaling のロールを許可しているか確認してください。"},
+    "template": {"en": "Its launch template is broken: point the group or node group at a version that works.",
+    "ja": "起動テンプレートに誤りがあります。正常なバージョンをグループまたはノードグループに指定してください。"},
+    "other": {"en": "Look at its activities, its lifecycle hooks, and whether it was switched off.",
+    "ja": "アクティビティ、ライフサイクルフック、意図的な停止の有無を確認してください。"}}[vars.cause]

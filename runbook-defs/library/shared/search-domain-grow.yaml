@@ -1,0 +1,58 @@
+block: search-domain-grow
+title: Ask, and give a domain of OpenSearch more disk
+summary: Ends the run in a diagnosis, and where disks are not the cause.
+parameters:
+  name: { type: string, description: Of the domain }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: settings
+    action: aws.call
+    with: { service: opensearch, operation: DescribeDomain, region: "${params.region}",
+            params: { domainName: "${params.name}" } }
+    evidence: The domain before its change
+    keep:
+      gib: result.domainStatus.ebsOptions.volumeSize
+      busy: result.domainStatus.processing || result.domainStatus.upgradeProcessing
+  - id: health
+    action: aws.call
+    with: { service: opensearch, operation: DescribeDomainHealth, region: "${params.region}",
+            params: { domainName: "${params.name}" } }
+    keep: { colour: result.clusterHealth, unassigned: result.totalUnAssignedShards }
+  - id: free                              # MiB on the fullest node
+    action: aws.metric
+    with: { namespace: AWS/ES, metric: FreeStorageSpace, statistic: Minimum,
+            dimensions: { DomainName: "${params.name}", ClientId: "${target.id}" }, region: "${params.region}" }
+  - set: { left: int(steps.free.value / 1024.0), gib: steps.settings.gib + steps.settings.gib / 2 }
+  - when: "!steps.free.found || vars.left * 4 >= steps.settings.gib"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.name} is ${steps.health.colour}, with ${steps.health.unassigned} shards unassigned. Its disks are not known to be
+        short, or are not EBS. Look at _cluster/allocation/explain and at JVM memory. Restore a red index from a snapshot.
+  - assert: "!steps.settings.busy"
+    message: ${params.name} is being changed already. Wait for the end of that.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.name} is ${steps.health.colour}, and its fullest node has ${vars.left} of ${steps.settings.gib} GiB free. It would
+        give each node ${vars.gib} GiB. Look at old indexes that can go, and at shards of uneven size.
+  - id: grow
+    title: Give each node ${vars.gib} GiB
+    gate: >-
+      Give each node of ${params.name} ${vars.gib} GiB in place of ${steps.settings.gib}? That costs more, and AWS may move all
+      data to new nodes, which takes hours and adds load.
+    action: aws.call
+    with: { service: opensearch, operation: UpdateDomainConfig, region: "${params.region}",
+            params: { domainName: "${params.name}", ebsOptions: { ebsEnabled: true, volumeSize: "${vars.gib}" } } }
+    undo: { none: The data may no longer fit into smaller disks. }
+  - id: grown
+    title: The domain has its new disks
+    action: aws.call
+    with: { service: opensearch, operation: DescribeDomain, region: "${params.region}",
+            params: { domainName: "${params.name}" } }
+    keep: { ready: "!result.domainStatus.processing && result.domainStatus.ebsOptions.volumeSize == vars.gib" }
+    until: result.ready
+    every: 1m
+    within: 6h

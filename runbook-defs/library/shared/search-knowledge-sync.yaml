@@ -1,0 +1,59 @@
+block: search-knowledge-sync
+title: Ask, and have a knowledge base of Bedrock read its documents anew
+summary: Vectors are made from the documents, so those are their backup. Ends the run in a diagnosis.
+parameters:
+  id: { type: string, description: Of the knowledge base }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: knowledge
+    action: aws.call
+    with: { service: bedrock-agent, operation: GetKnowledgeBase, region: "${params.region}",
+            params: { knowledgeBaseId: "${params.id}" } }
+    evidence: The knowledge base
+    keep: { status: result.knowledgeBase.status, reasons: result.knowledgeBase.failureReasons }
+  - assert: steps.knowledge.status == "ACTIVE"
+    message: >-
+      ${params.id} is ${steps.knowledge.status} (${listed(steps.knowledge.reasons, "AWS gives no reason")}). Look at its
+      role and its vector store.
+  - id: sources
+    action: aws.call
+    with: { service: bedrock-agent, operation: ListDataSources, region: "${params.region}",
+            params: { knowledgeBaseId: "${params.id}" } }
+    keep: { ids: "result.dataSourceSummaries.map(s, s.dataSourceId)", names: "result.dataSourceSummaries.map(s, s.name)" }
+  - assert: size(steps.sources.ids) > 0
+    message: ${params.id} has no data source.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.id} is active. It would sync ${steps.sources.names.join(", ")}, which reads what is new, changed or has failed.
+        Look at whether the documents are intact. If the index itself was lost, make the data sources anew.
+  - id: each
+    title: Sync each data source
+    gate: >-
+      Sync ${steps.sources.names.join(", ")}? Embedding costs money, and the vectors of documents that are gone are
+      deleted.
+    foreach: { in: steps.sources.ids, as: source }
+    steps:
+      - id: sync
+        title: Sync ${source}
+        action: aws.call
+        with: { service: bedrock-agent, operation: StartIngestionJob, region: "${params.region}",
+                params: { knowledgeBaseId: "${params.id}", dataSourceId: "${source}" } }
+        keep: { job: result.ingestionJob.ingestionJobId }
+        undo: { none: The vectors follow the documents. }
+      - id: synced
+        action: aws.call
+        with: { service: bedrock-agent, operation: GetIngestionJob, region: "${params.region}",
+                params: { knowledgeBaseId: "${params.id}", dataSourceId: "${source}",
+                          ingestionJobId: "${steps.sync.job}" } }
+        keep: { status: result.ingestionJob.status, failed: result.ingestionJob.statistics.numberOfDocumentsFailed }
+        until: result.status in ["COMPLETE", "FAILED", "STOPPED"]
+        every: 1m
+        within: 6h
+      - assert: steps.synced.status == "COMPLETE" && steps.synced.failed == 0
+        message: >-
+          The sync of ${source} is ${steps.synced.status}, and ${steps.synced.failed} documents have failed. Look at its
+          warnings.
+        on-failure: hold

@@ -1,0 +1,65 @@
+block: secret-replace
+title: Ask, and give a secret of Secrets Manager a new value
+summary: Ends the run in a diagnosis.
+parameters:
+  secret: { type: string, description: Name or ARN }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: before
+    action: aws.call
+    with: { service: secretsmanager, operation: DescribeSecret, region: "${params.region}",
+            params: { secretId: "${params.secret}" } }
+    evidence: The secret before its rotation, without its value
+    keep:
+      arn: result.arn
+      rotates: result.rotationEnabled
+      changed: result.lastChangedDate
+      current: result.versionIdsToStages.filter(id, "AWSCURRENT" in result.versionIdsToStages[id])
+      halfWay: >-
+        result.versionIdsToStages.exists(id, "AWSPENDING" in result.versionIdsToStages[id]
+        && !("AWSCURRENT" in result.versionIdsToStages[id]))
+  - id: calls
+    action: aws.call
+    with: { service: cloudtrail, operation: LookupEvents, region: "${params.region}", limit: 200,
+            params: { lookupAttributes: [ { attributeKey: ResourceName, attributeValue: "${steps.before.arn}" } ] } }
+    evidence: The last 200 calls about the secret
+    keep:
+      readers: >-
+        chunks(distinct(result.events.filter(e, e.eventName == "GetSecretValue").map(e, e.username)), [10])[?0].orValue([])
+    timeout: 1m
+    on-failure: continue                  # CloudTrail keeps them for 90 days, and the rotation is more urgent
+  - assert: "!(steps.before.rotates && steps.before.halfWay)"
+    message: A rotation of ${params.secret} stands half-way. Look at the log of its function, and finish or cancel it.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.secret} was last changed at ${steps.before.changed}. Lately read by:
+        ${listed(steps.calls.readers.orValue(["CloudTrail could not be read"]), "nobody")}. It would
+        ${steps.before.rotates ? "have it rotated" : "ask a person for a new value, since it has no rotation"}.
+        Look at readers that you do not know, and at what must be restarted.
+  - id: rotate
+    title: Rotate ${params.secret}
+    when: steps.before.rotates
+    gate: Rotate ${params.secret} now? What has cached the old value fails until it reads again or is restarted.
+    action: aws.call
+    with: { service: secretsmanager, operation: RotateSecret, region: "${params.region}",
+            params: { secretId: "${params.secret}" } }
+    undo: { none: A value that has leaked is never brought back. }
+  - id: byHand
+    when: "!steps.before.rotates"
+    ask:
+      who: ["@owner"]
+      text: ${params.secret} has no rotation. Get a new value from its issuer, and store it there. Never write it here.
+      checklist:
+        - The new value is stored in Secrets Manager.
+      within: 2h
+  - id: after
+    title: Another version is the current one
+    action: aws.call
+    with: { service: secretsmanager, operation: DescribeSecret, region: "${params.region}",
+            params: { secretId: "${params.secret}" } }
+    keep: { current: 'result.versionIdsToStages.filter(id, "AWSCURRENT" in result.versionIdsToStages[id])' }
+    until: size(result.current) > 0 && result.current != steps.before.current
+    within: 15m

@@ -1,0 +1,11 @@
+texts: ja
+title: テーブルまたはインデックスのキャパシティユニットを設定
+parameters.table: テーブル名
+parameters.index: グローバルセカンダリインデックス。空ならテーブル
+parameters.from: 現在の読み込みと書き込み
+parameters.to: 変更後の読み込みと書き込み
+parameters.region: リージョン。空なら対象のリージョン
+ofTable.title: テーブルのユニットを設定
+tableBack.title: テーブルのユニットを元に戻す
+ofIndex.title: インデックスのユニットを設定
+indexBack.title: インデックスのユニットを元に戻す

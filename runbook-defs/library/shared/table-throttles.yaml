@@ -1,0 +1,43 @@
+block: table-throttles
+title: How a table or index is throttled, and what it has
+parameters:
+  table: { type: string, description: Its name }
+  index: { type: string, description: A global secondary index; empty for the table }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - id: described
+    action: aws.call
+    with: { service: dynamodb, operation: DescribeTable, region: "${params.region}",
+            params: { tableName: "${params.table}" } }
+    evidence: The table before its change
+    keep:
+      indexes: result.table.globalSecondaryIndexes.map(i, i.indexName)
+      units: >-
+        (result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
+        .map(i, [i.provisionedThroughput.readCapacityUnits, i.provisionedThroughput.writeCapacityUnits])
+        + [[result.table.provisionedThroughput.readCapacityUnits, result.table.provisionedThroughput.writeCapacityUnits]])[0]
+  - assert: params.index in [""] + steps.described.indexes
+    message: ${params.table} has no global secondary index ${params.index}.
+  - set:
+      dimensions: >-
+        params.index == "" ? {"TableName": params.table} : {"TableName": params.table, "GlobalSecondaryIndexName": params.index}
+  - id: reads
+    action: aws.metric
+    with: { namespace: AWS/DynamoDB, metric: ReadThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}",
+            region: "${params.region}" }
+  - id: writes
+    action: aws.metric
+    with: { namespace: AWS/DynamoDB, metric: WriteThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}",
+            region: "${params.region}" }
+  - set: { side: 'steps.reads.sum > steps.writes.sum ? "Read" : "Write"' }
+  - id: partition                         # those that one partition refused, whatever the table has
+    action: aws.metric
+    with: { namespace: AWS/DynamoDB, metric: "${vars.side}KeyRangeThroughputThrottleEvents", statistic: Sum,
+            dimensions: "${vars.dimensions}", region: "${params.region}" }
+outputs:
+  side: vars.side
+  count: int(max([steps.reads.sum, steps.writes.sum]))    # in 15 minutes
+  hot: steps.partition.sum * 2.0 > max([steps.reads.sum, steps.writes.sum])
+  reads: steps.described.units[0]         # 0 on demand
+  writes: steps.described.units[1]
+  indexes: steps.described.indexes

@@ -1,0 +1,25 @@
+block: trail-folder-damage
+title: Which files of CloudTrail in a folder were deleted or written again
+summary: CloudTrail writes each file once, so a second version is somebody else's.
+parameters:
+  bucket: { type: string, description: Its name }
+  folder: { type: string, description: What the keys begin with }
+steps:
+  - id: versions
+    action: aws.call
+    with: { service: s3, operation: ListObjectVersions, limit: 5000,
+            params: { bucket: "${params.bucket}", prefix: "${params.folder}" } }
+    evidence: All versions in the folder
+    keep:
+      whole: "!result.truncated"
+      files: size(distinct(result.versions.map(v, v.key)))
+      damaged: size(distinct(result.versions.filter(v, !v.isLatest).map(v, v.key)))
+      times: >-                           # the first, if there is one
+        chunks(sort(result.deleteMarkers.map(m, m.lastModified) + [result.versions.filter(v, !v.isLatest).map(v, v.key)]
+        .map(twice, result.versions.filter(v, v.isLatest && v.key in twice).map(v, v.lastModified))[0]), [1])[?0].orValue([])
+  - assert: steps.versions.whole
+    message: ${params.folder} has more than 5,000 versions. Use s3-object-recover with a time before the damage.
+outputs:
+  files: steps.versions.files
+  damaged: steps.versions.damaged
+  times: steps.versions.times

@@ -1,0 +1,96 @@
+runbook: s3-object-recover
+title: Bring deleted or overwritten objects of S3 back
+category: storage
+owner: "@platform-sre"
+summary: >-
+  Counts what was deleted or written under a prefix since a point in time. If two people agree, it copies the versions
+  of that time on top, also over good writes since then. No version is deleted, and new objects stay. The bucket has
+  to be in the target's region. Stopping the culprit, lifecycle rules, archived versions and buckets without
+  versioning are left to a person.
+symptoms:
+  - files in a bucket were deleted by mistake
+  - S3 objects were overwritten
+  - ransomware encrypted a bucket
+target: account
+max-duration: 24h                         # waits, holds and waiting for people do not count
+lock: bucket/${params.bucket}
+premise:                                  # checked again after approval; if false, the run ends
+  - bucket-versioned: { bucket: "${params.bucket}" }
+parameters:
+  bucket: { type: string, pattern: "[a-z0-9][-a-z0-9.]{1,61}[a-z0-9]", description: Its name }
+  prefix: { type: string, default: "", description: What the keys begin with; empty for the whole bucket }
+  time: { type: timestamp, description: When the objects were still good }
+  atMost: { type: int, default: 1000, min: 1, max: 50000, description: Refuse if more objects are concerned }
+triggers:
+  - source: guardduty                     # GuardDuty sees it some minutes after it began
+    when: >-
+      has(alert.labels.bucket) && alert.name in
+      ["Impact:S3/AnomalousBehavior.Delete", "Impact:S3/AnomalousBehavior.Write", "Impact:S3/MaliciousIPCaller"]
+    target: ${alert.account}
+    with:
+      bucket: ${alert.labels.bucket}
+      time: ${timestamp(string(alert.detail.service.eventFirstSeen)) - duration("15m")}
+    start: propose
+
+preflight:
+  - assert: params.time < run.started
+    message: '"time" is ${params.time}, which is not in the past. Mind its time zone.'
+  - { id: kept, run: bucket-history, with: { bucket: "${params.bucket}" } }
+  - when: "!steps.kept.versioned"
+    finish:
+      outcome: handed-over
+      message: >-
+        Versioning of ${params.bucket} is off or suspended. If it is suspended, enable it and start again. Otherwise S3
+        has no earlier versions: look at AWS Backup and at replicas.
+  - id: listing
+    title: What was deleted or written since then
+    action: aws.call
+    with: { service: s3, operation: ListObjectVersions, limit: 2000,
+            params: { bucket: "${params.bucket}", prefix: "${params.prefix}" } }
+    evidence: The first versions before the recovery
+    keep:
+      deleted: size(result.deleteMarkers.filter(m, m.isLatest && m.lastModified > params.time))
+      written: size(result.versions.filter(v, v.isLatest && v.lastModified > params.time))
+      more: result.truncated
+
+decide:
+  - when: steps.listing.deleted + steps.listing.written == 0 && !steps.listing.more
+    finish:
+      outcome: no-action
+      message: >-
+        Nothing in s3://${params.bucket}/${params.prefix} was deleted or written after ${params.time}. Try an earlier
+        time. Versions that were deleted by their id leave no trace here: look at AWS Backup and at replicas.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Since ${params.time}, ${steps.listing.deleted} objects in s3://${params.bucket}/${params.prefix} were deleted and
+        ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000 versions alone" : ""}.
+        ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days."
+        : "No lifecycle rule deletes old versions."} It would bring the versions of that time back. Look at who did
+        it, and stop them first, such as with compromised-identity-contain.
+
+act:
+  - id: restore                           # undo: what it copied is covered again, on a person's order
+    title: Bring the versions of ${params.time} back
+    gate: >-
+      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Good writes since then are covered too, and stay
+      as old versions. Agree only if whatever did the damage has been stopped.
+    action: aws.s3.restore-versions
+    with: { bucket: "${params.bucket}", prefix: "${params.prefix}", time: "${params.time}", atMost: "${params.atMost}",
+            incident: "restore-${int(run.started)}" }
+    evidence: What the recovery did
+
+verify:
+  - assert: steps.restore.ok
+    on-failure: hold
+    message: >-
+      ${steps.restore.done} objects are back, and ${steps.restore.failed} are not:
+      ${steps.restore.failures.map(key, key + " (" + steps.restore.failures[key] + ")").join(", ")}.
+      InvalidObjectState means archived: fetch that version from its archive, and retry.
+  - finish:
+      outcome: done
+      message: >-
+        ${steps.restore.done} objects are as they were at ${params.time}. ${steps.restore.newer} newer ones stay: look at
+        them, and clear caches such as CloudFront.
