@@ -45,6 +45,7 @@ class SlackCommandTest {
                 - groups:history
                 - groups:read
                 - groups:write
+                - pins:write
                 - users:read
             """);
     assertThat(run.err).contains("From a manifest");

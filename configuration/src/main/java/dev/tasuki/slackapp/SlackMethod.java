@@ -16,6 +16,7 @@ public enum SlackMethod {
   CONVERSATIONS_INVITE("conversations.invite"),
   CONVERSATIONS_MEMBERS("conversations.members"),
   CONVERSATIONS_SET_TOPIC("conversations.setTopic"),
+  PINS_ADD("pins.add"),
   USERS_CONVERSATIONS("users.conversations"),
   USERS_INFO("users.info"),
   USERGROUPS_LIST("usergroups.list"),
@@ -42,6 +43,7 @@ public enum SlackMethod {
       case CONVERSATIONS_CREATE, CONVERSATIONS_INVITE, CONVERSATIONS_SET_TOPIC ->
           List.of("channels:manage", "groups:write");
       case CONVERSATIONS_MEMBERS, USERS_CONVERSATIONS -> List.of("channels:read", "groups:read");
+      case PINS_ADD -> List.of("pins:write");
       case USERGROUPS_LIST -> List.of("usergroups:read");
       case USERS_INFO, BOTS_INFO -> List.of("users:read");
       case APPS_CONNECTIONS_OPEN, AUTH_TEST, VIEWS_OPEN, VIEWS_UPDATE -> List.of();

@@ -23,7 +23,7 @@ public final class Gestures {
   private final Sender sender;
 
   /** Who a payload says that it is from, and how it is signed. */
-  record Sender(SlackUser user, String team, String app, Signing signing) {}
+  record Sender(SlackUser user, String team, String app, Signing signing, String channel) {}
 
   Gestures(SlackStandIn slack, Workspace workspace, Sender sender) {
     this.slack = slack;
@@ -33,18 +33,26 @@ public final class Gestures {
 
   public Gestures signing(Signing signing) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), signing));
+        slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), signing, sender.channel()));
   }
 
   /** As somebody of another workspace, who shares the channel. */
   public Gestures ofTeam(String team) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), team, sender.app(), sender.signing()));
+        slack, workspace, new Sender(sender.user(), team, sender.app(), sender.signing(), sender.channel()));
   }
 
   public Gestures byApp(String app) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), sender.team(), app, sender.signing()));
+        slack, workspace, new Sender(sender.user(), sender.team(), app, sender.signing(), sender.channel()));
+  }
+
+  /** Typing in another channel, which the user has to be able to open. */
+  public Gestures in(String channel) {
+    if (!slack.channels(user()).containsKey(channel)) {
+      throw new IllegalArgumentException(user() + " sees no channel " + channel);
+    }
+    return new Gestures(slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), sender.signing(), channel));
   }
 
   /** Types what follows {@code /runbook}. */
@@ -59,7 +67,9 @@ public final class Gestures {
                 "api_app_id",
                 sender.app(),
                 "channel_id",
-                slack.options().channel(),
+                sender.channel(),
+                "channel_name",
+                slack.channels(user()).getOrDefault(sender.channel(), ""),
                 "user_id",
                 user(),
                 "user_name",

@@ -20,7 +20,11 @@ final class OpenedChannels {
   private final SlackStandIn.Options options;
   private final Map<String, Opened> channels = new LinkedHashMap<>();
 
-  private record Opened(Map<String, Object> json, Set<String> members, Workspace messages) {}
+  private record Opened(Map<String, Object> json, Set<String> members, Workspace messages) {
+    boolean isPrivate() {
+      return Boolean.TRUE.equals(json.get("is_private"));
+    }
+  }
 
   OpenedChannels(SlackStandIn.Options options) {
     this.options = options;
@@ -36,6 +40,23 @@ final class OpenedChannels {
         new LinkedHashMap<>(Map.of(options.channel(), options.channelName()));
     channels.forEach((id, channel) -> names.put(id, JsonTrees.text(channel.json().get("name"))));
     return names;
+  }
+
+  /** The same of those that a user can open: a private channel is there for its members only. */
+  synchronized Map<String, String> namesFor(String user) {
+    Map<String, String> names = names();
+    names.keySet().removeIf(id -> isPrivate(id) && !members(id).contains(user));
+    return names;
+  }
+
+  synchronized boolean isPrivate(String channel) {
+    return Optional.ofNullable(channels.get(channel)).filter(Opened::isPrivate).isPresent();
+  }
+
+  synchronized Set<String> members(String channel) {
+    return Optional.ofNullable(channels.get(channel))
+        .map(opened -> Set.copyOf(opened.members()))
+        .orElse(Set.of());
   }
 
   synchronized Map<String, Object> call(String method, SortedMap<String, String> in)

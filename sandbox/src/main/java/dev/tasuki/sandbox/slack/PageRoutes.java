@@ -81,7 +81,7 @@ final class PageRoutes {
         standIn.cancel(user);
         yield Response.json(200, Map.of());
       }
-      case "/page/command" -> done(standIn.command(user, JsonTrees.text(in.get("text"))));
+      case "/page/command" -> done(person.in(shown(user, in)).command(given.apply("text")));
       default -> Response.text(404, "there is nothing here");
     };
   }
@@ -93,12 +93,18 @@ final class PageRoutes {
     List<EphemeralMessage> told = workspace.ephemerals(user);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("version", version);
-    answer.put("channel", page.channel(standIn.messages(JsonTrees.text(in.get("channel"))), told));
-    answer.put("channels", standIn.channelNames());
-    answer.put("shown", in.getOrDefault("channel", options.channel()));
+    answer.put("channel", page.channel(standIn.messages(shown(user, in)), told));
+    answer.put("channels", standIn.channels(user));
+    answer.put("shown", shown(user, in));
     answer.put("modalId", modal.map(open -> open.id() + ":" + open.revision()).orElse(""));
     answer.put("modal", modal.map(page::modal).orElse(""));
     return Response.json(200, answer);
+  }
+
+  /** The channel that the page asks for, if the user can open it. */
+  private String shown(String user, Map<String, Object> in) {
+    String asked = JsonTrees.text(in.get("channel"));
+    return standIn.channels(user).containsKey(asked) ? asked : options.channel();
   }
 
   private static Response done(SlackStandIn.Answer answer) {

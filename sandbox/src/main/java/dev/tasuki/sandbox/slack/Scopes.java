@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** What the installed app may do, by Slack's scopes; a public channel is one that it may read. */
+/** What the installed app may do, by Slack's scopes. */
 final class Scopes {
   private static final Map<String, String> NEEDED =
       Map.ofEntries(
@@ -21,7 +21,14 @@ final class Scopes {
           Map.entry("conversations.invite", "channels:manage"),
           Map.entry("conversations.setTopic", "channels:manage"),
           Map.entry("conversations.members", "channels:read"),
+          Map.entry("pins.add", "pins:write"),
           Map.entry("users.conversations", "channels:read"));
+
+  private static final Map<String, String> IN_PRIVATE =
+      Map.of(
+          "channels:history", "groups:history",
+          "channels:manage", "groups:write",
+          "channels:read", "groups:read");
 
   private final Set<String> given =
       new ConcurrentSkipListSet<>(
@@ -35,15 +42,18 @@ final class Scopes {
               "channels:manage",
               "channels:read",
               "groups:read",
-              "groups:write"));
+              "groups:write",
+"pins:write"));
 
   void take(String scope) {
     given.remove(scope);
   }
 
   /** The scope that a method needs and the app lacks. */
-  Optional<String> lacking(String method) {
-    return Optional.ofNullable(NEEDED.get(method)).filter(scope -> !given.contains(scope));
+  Optional<String> lacking(String method, boolean inPrivateChannel) {
+    return Optional.ofNullable(NEEDED.get(method))
+        .map(scope -> inPrivateChannel ? IN_PRIVATE.getOrDefault(scope, scope) : scope)
+        .filter(scope -> !given.contains(scope));
   }
 
   /** As Slack writes them. */

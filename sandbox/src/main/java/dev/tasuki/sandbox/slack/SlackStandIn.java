@@ -1,4 +1,5 @@
 package dev.tasuki.sandbox.slack;
+import java.util.Set;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.standin.Barrier;
@@ -111,7 +112,7 @@ public final class SlackStandIn implements AutoCloseable {
     return new Gestures(
         this,
         workspace,
-        new Gestures.Sender(user(user), options.team(), Gestures.APP, Signing.GENUINE));
+        new Gestures.Sender(user(user), options.team(), Gestures.APP, Signing.GENUINE, options.channel()));
   }
 
   public SlackFaults faults() {
@@ -155,6 +156,25 @@ public final class SlackStandIn implements AutoCloseable {
     return channels.messages(channel).orElse(workspace).messages();
   }
 
+  /** The pinned messages of a channel, oldest first. */
+  public List<ChannelMessage> pinned(String channel) {
+    return channels.messages(channel).orElse(workspace).pinned();
+  }
+
+  /** Id → name of the channels that a user can open. */
+  public Map<String, String> channels(String user) {
+    return channels.namesFor(user);
+  }
+
+  /** The users in a channel that the app has opened. */
+  public Set<String> members(String channel) {
+    return channels.members(channel);
+  }
+
+  public boolean isPrivate(String channel) {
+    return channels.isPrivate(channel);
+  }
+
   /** What one user alone was told, oldest first. */
   public List<EphemeralMessage> ephemeral(String user) {
     return workspace.ephemerals(user);
@@ -177,7 +197,7 @@ public final class SlackStandIn implements AutoCloseable {
 
   /** A person deletes a message. */
   public void delete(String messageTs) {
-    if (!workspace.remove(messageTs)) {
+    if (!channels.messages(channelOf(messageTs)).orElse(workspace).remove(messageTs)) {
       throw new IllegalArgumentException("there is no message " + messageTs);
     }
   }
@@ -250,10 +270,6 @@ public final class SlackStandIn implements AutoCloseable {
     return options;
   }
 
-  Map<String, String> channelNames() {
-    return channels.names();
-  }
-
   String channelOf(String ts) {
     return channels.names().keySet().stream()
         .filter(id -> channels.messages(id).flatMap(there -> there.message(ts)).isPresent())
@@ -264,7 +280,7 @@ public final class SlackStandIn implements AutoCloseable {
   /** A message that the user sees, in any channel or alone. */
   ChannelMessage message(String user, String ts) {
     return Stream.concat(
-            messages(channelOf(ts)).stream(),
+            messages(channelOf(ts)).stream().filter(_ -> channels(user).containsKey(channelOf(ts))),
             ephemeral(user).stream().map(EphemeralMessage::asMessage))
         .filter(message -> message.ts().equals(ts))
         .findFirst()

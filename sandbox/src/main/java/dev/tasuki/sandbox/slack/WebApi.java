@@ -73,6 +73,7 @@ final class WebApi {
       case "chat.postEphemeral" -> ephemeral(in);
       case "conversations.history" -> history(in);
       case "conversations.replies" -> replies(in);
+      case "pins.add" -> pin(in);
       case "views.open" -> open(in);
       case "views.update" -> updateView(in);
       case "users.info" ->
@@ -109,12 +110,24 @@ final class WebApi {
     return ok("channel", channel, "ts", edited.ts(), "text", edited.text());
   }
 
+  private Map<String, Object> pin(SortedMap<String, String> in) throws Refusal {
+    checkChannel(in);
+    String ts = in.getOrDefault("timestamp", "");
+    if (workspace.message(ts).isEmpty()) {
+      throw new Refusal(ts.isEmpty() ? "no_item_specified" : "message_not_found");
+    }
+    if (!workspace.pin(ts)) {
+      throw new Refusal("already_pinned");
+    }
+    return ok();
+  }
+
   private Map<String, Object> ephemeral(SortedMap<String, String> in) throws Refusal {
     if (!opened.names().containsKey(in.get("channel"))) {
       throw new Refusal("channel_not_found");
     }
     String user = in.getOrDefault("user", "");
-    if (users.user(user, false).isEmpty()) {
+    if (users.user(user, false).isEmpty() || !opened.namesFor(user).containsKey(in.get("channel"))) {
       throw new Refusal("user_not_in_channel");
     }
     EphemeralMessage told = workspace.tell(user, text(in), blocks(in));

@@ -1,4 +1,6 @@
 package dev.tasuki.sandbox.slack;
+import java.util.HashSet;
+import java.util.Set;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class Workspace {
 
   private final Clock clock;
   private final SequencedMap<String, ChannelMessage> messages = new LinkedHashMap<>();
+  private final Set<String> pins = new HashSet<>();
   private final List<EphemeralMessage> ephemerals = new ArrayList<>();
   private final List<SlackCall> calls = new ArrayList<>();
   private final Map<String, Trigger> triggers = new HashMap<>();
@@ -64,6 +67,15 @@ final class Workspace {
   synchronized boolean remove(String ts) {
     changed();
     return messages.remove(ts) != null;
+  }
+
+  /** False if it is pinned already. */
+  synchronized boolean pin(String ts) {
+    return pins.add(ts);
+  }
+
+  synchronized List<ChannelMessage> pinned() {
+    return messages.values().stream().filter(message -> pins.contains(message.ts())).toList();
   }
 
   synchronized Optional<ChannelMessage> message(String ts) {

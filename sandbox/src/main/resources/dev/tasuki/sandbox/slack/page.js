@@ -108,7 +108,7 @@ document.addEventListener("submit", (event) => {
   event.preventDefault();
   if (event.target.id === "command") {
     const input = document.getElementById("text");
-    act("/page/command", { text: input.value });
+    act("/page/command", { text: input.value, channel });
     input.value = "";
   } else {
     act("/page/submit", {});
