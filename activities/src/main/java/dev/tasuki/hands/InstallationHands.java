@@ -24,6 +24,7 @@ import dev.tasuki.probe.ProbeSecrets;
 import dev.tasuki.probe.SqlProbeHand;
 import dev.tasuki.probe.TcpProbeHand;
 import dev.tasuki.record.Target;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.NotifyHand;
 import dev.tasuki.slack.OpenChannelHand;
 import dev.tasuki.slack.PostMessageHand;
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
  *
  * @param slack absent where Slack is not configured
  * @param channel id of the one that runs are announced in
+ * @param routing gives the runs of an incident its channel instead
  */
 public record InstallationHands(
     ProbeSettings probes,
@@ -51,7 +53,8 @@ public record InstallationHands(
     Supplier<List<Freeze>> freezes,
     Function<String, Target> places,
     Optional<SlackApi> slack,
-    String channel) {
+    String channel,
+    IncidentRouting routing) {
   /** Where nothing is configured. */
   public static final InstallationHands NONE =
       new InstallationHands(
@@ -62,7 +65,8 @@ public record InstallationHands(
           List::of,
           _ -> Target.none(),
           Optional.empty(),
-          "");
+          "",
+          IncidentRouting.NONE);
 
   /**
    * Those of a configuration.
@@ -75,7 +79,8 @@ public record InstallationHands(
       Secrets secrets,
       Supplier<List<Freeze>> freezes,
       Function<String, Target> places,
-      Optional<SlackApi> slack) {
+      Optional<SlackApi> slack,
+      IncidentRouting routing) {
     return new InstallationHands(
         configuration.probes(),
         secrets,
@@ -84,7 +89,8 @@ public record InstallationHands(
         freezes,
         places,
         slack,
-        configuration.slack().map(TasukiConfiguration.Slack::channel).orElse(""));
+        configuration.slack().map(TasukiConfiguration.Slack::channel).orElse(""),
+        routing);
   }
 
   public HandList on(Systems systems, AwsCalls aws) {
@@ -105,7 +111,7 @@ public record InstallationHands(
     if (slack.isEmpty()) {
       return new HandList(hands, Set.of("people.notify", "slack.open-channel", "slack.post"));
     }
-    PostMessageHand posting = new PostMessageHand(slack.get(), channel);
+    PostMessageHand posting = new PostMessageHand(slack.get(), channel, routing);
     return new HandList(hands, Set.of())
         .with(
             List.of(

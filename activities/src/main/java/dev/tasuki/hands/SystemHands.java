@@ -3,6 +3,7 @@ package dev.tasuki.hands;
 import dev.tasuki.activity.Hand;
 import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.monitoring.AlertStateHand;
+import dev.tasuki.monitoring.ListSilencesHand;
 import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.monitoring.QueryAlertsHand;
 import dev.tasuki.monitoring.QueryDatadogHand;
@@ -30,6 +31,7 @@ public final class SystemHands {
     return List.of(
         new AlertStateHand(monitoring),
         new QueryAlertsHand(monitoring),
+        new ListSilencesHand(monitoring),
         new SilenceHand(monitoring),
         new UnsilenceHand(monitoring),
         new QueryPrometheusHand(monitoring),

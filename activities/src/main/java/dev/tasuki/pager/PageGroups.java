@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,7 +74,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     for (String group : request.groups()) {
       Optional<String> key = keys.of(group);
       if (key.isPresent()) {
-        send(key.get(), group, request);
+        send(group, body(key.get(), request));
         paged.add(group);
       } else {
         without.add(group);
@@ -82,12 +83,35 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     return new Paged(paged, without);
   }
 
-  private void send(String key, String group, PageRequest request) {
+  /** Whether the group has a pager. */
+  public boolean has(String group) {
+    return keys.of(group).isPresent();
+  }
+
+  /** Ends the page of this key; the pager ignores one that it does not know. */
+  public void resolve(String group, String page) {
+    keys.of(group)
+        .ifPresent(
+            key ->
+                send(
+                    group,
+                    Json.write(
+                        new TreeMap<>(
+                            Map.of(
+                                "routing_key",
+                                key,
+                                "event_action",
+                                "resolve",
+                                "dedup_key",
+                                dedup(page))))));
+  }
+
+  private void send(String group, String event) {
     HttpRequest post =
         HttpRequest.newBuilder(events)
             .timeout(ANSWER)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body(key, request)))
+            .POST(HttpRequest.BodyPublishers.ofString(event))
             .build();
     int status;
     try {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -36,9 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Announcer implements EngineActivity<Announcement, Announced> {
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
-  private static final Set<String> CHANNEL_UNUSABLE =
-      Set.of(
-          "is_archived", "is_inactive", "channel_not_found", "not_in_channel", "restricted_action");
 
   /** A slow Slack takes no more of a worker's slots than this. */
   private static final int MOST_AT_ONCE = 16;
@@ -49,6 +45,7 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
   private final SlackApi slack;
   private final Settings settings;
   private final MessageContext around;
+  private final IncidentRouting incidents;
   private final SlackTurns turns;
   private final PagerFallback pager;
   private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
@@ -67,7 +64,9 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
       Predicate<Announcement> firstAttempt,
       InstantSource clock) {}
 
-  public Announcer(SlackApi slack, Settings settings, MessageContext around) {
+  public Announcer(
+      SlackApi slack, Settings settings, MessageContext around, IncidentRouting incidents) {
+    this.incidents = incidents;
     this.slack = slack;
     this.settings = settings;
     this.around = around;
@@ -105,6 +104,17 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
 
   private Announced announce(Announcement announcement, boolean complete) {
     Iterator<String> channels = channels(announcement).iterator();
+    if (!channels.hasNext()) {
+      return new Announced(announcement.messages());
+    }
+    MessageContext ofRun =
+        incidents
+            .askedCommander(announcement)
+            .map(
+                name ->
+                    new MessageContext(
+                        around.mentions().commandedBy(name), around.pages(), around.pager()))
+            .orElse(around);
     while (true) {
       String channel = channels.next();
       Messages texts = Messages.of(RunMessage.class, settings.language().apply(channel));
@@ -113,10 +123,10 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
                 announcement,
                 new PostedMessages(slack, turns, announcement, channel, complete, texts),
                 texts,
-                around)
+                ofRun)
             .send();
       } catch (SlackFailure e) {
-        if (!CHANNEL_UNUSABLE.contains(e.word()) || !channels.hasNext()) {
+        if (!e.channelUnusable() || !channels.hasNext()) {
           pager.call(announcement, texts);
           throw e;
         }
@@ -131,7 +141,14 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
     Instant now = settings.clock().instant();
     Optional<String> current =
         Posted.parse(announcement.messages().getOrDefault(RunThread.RUN, "")).map(Posted::channel);
-    return Stream.concat(current.stream(), settings.channels().apply(announcement.view()).stream())
+    return Stream.concat(
+            current.stream(),
+            incidents
+                .channels(
+                    announcement.run(),
+                    announcement.occasion(),
+                    settings.channels().apply(announcement.view()))
+                .stream())
         .distinct()
         .sorted(Comparator.comparing(channel -> avoided.getOrDefault(channel, now).isAfter(now)))
         .toList();

@@ -11,6 +11,8 @@ import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,13 +30,16 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
 
   private final SlackApi slack;
   private final String channel;
+  private final IncidentRouting incidents;
 
   /**
    * Posts for runbooks.
    *
-   * @param channel id of the one that is meant where a step names none
+   * @param channel id of the one that is meant where a step names none, and its run belongs to no
+   *     incident
    */
-  public PostMessageHand(SlackApi slack, String channel) {
+  public PostMessageHand(SlackApi slack, String channel, IncidentRouting incidents) {
+    this.incidents = incidents;
     this.slack = slack;
     this.channel = channel;
   }
@@ -45,7 +50,7 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
   }
 
   Prepared<Output> prepare(String named, SlackMessage message, Attempt attempt) {
-    SlackApi.Place place = place(named);
+    SlackApi.Place place = places(named, attempt).getFirst();
     return Prepared.change(
         facts(place),
         List.of("posts a message to channel " + place.channel()),
@@ -58,15 +63,18 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
 
   @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
-    SlackApi.Place place = place(input.channel());
+    // The incident may have got its channel since.
+    List<SlackApi.Place> places = places(input.channel(), lost);
     Instant since = lost.call().lineage().since().minus(SKEW);
-    Optional<Message> found = slack.find(place, ours(lost.call()), since);
-    if (found.isEmpty()) {
-      return new ProbeAnswer.DidNotHappen(
-          "channel " + place.channel() + " has no message with this step's token");
+    for (SlackApi.Place place : places) {
+      Optional<Message> found = slack.find(place, ours(lost.call()), since);
+      if (found.isPresent()) {
+        Output output = new Output(place.channel(), found.get().getTs());
+        return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(output), true));
+      }
     }
-    Output output = new Output(place.channel(), found.get().getTs());
-    return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(output), true));
+    return new ProbeAnswer.DidNotHappen(
+        "channel " + places.getFirst().channel() + " has no message with this step's token");
   }
 
   private static SortedMap<String, Object> facts(SlackApi.Place place) {
@@ -75,9 +83,18 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
     return facts;
   }
 
-  private SlackApi.Place place(String named) {
-    String where = named.isEmpty() ? channel : named;
-    return new SlackApi.Place(where, Optional.empty(), false);
+  private List<SlackApi.Place> places(String named, Attempt attempt) {
+    List<String> channels =
+        named.isEmpty()
+            ? incidents.channels(
+                attempt.call().run(), attempt.proven().occasion(), List.of(channel))
+            : List.of(named);
+    if (channels.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED,
+          "the run is restricted and has no private channel; name a channel in the step");
+    }
+    return channels.stream().map(IncidentChannel::top).toList();
   }
 
   /** Of a run that was set back, whatever it posted here for this step. */

@@ -181,6 +181,11 @@ public final class SlackApi implements AutoCloseable {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** The id of the app's own user. */
+  String self() {
+    return call("auth.test", m -> m.authTest(request -> request)).getUserId();
+  }
+
   /** Reads the newest message of a channel, as it is done to find one again. */
   void look(String channel) {
     var _ =

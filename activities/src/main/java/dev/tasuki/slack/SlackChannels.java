@@ -89,6 +89,17 @@ record SlackChannels(SlackApi api) {
     }
   }
 
+  /** One that is pinned already stays so. */
+  void pin(String channel, String ts) {
+    try {
+      api.call("pins.add", m -> m.pinsAdd(request -> request.channel(channel).timestamp(ts)));
+    } catch (SlackFailure e) {
+      if (!e.word().equals("already_pinned")) {
+        throw e;
+      }
+    }
+  }
+
   void setTopic(String channel, String topic) {
     api.call(
         "conversations.setTopic",

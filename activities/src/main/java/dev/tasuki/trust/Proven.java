@@ -2,6 +2,7 @@ package dev.tasuki.trust;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.Occasion;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,19 +14,21 @@ import java.util.Optional;
  * @param approvers whose signed approvals were verified for this change, sorted
  * @param root the run whose start was signed, if this one runs inside it
  * @param alert that started the run, or the one around it
+ * @param occasion what it belongs to, by its signed start
  */
 public record Proven(
     boolean aside,
     String requester,
     List<String> approvers,
     Optional<RunReference> root,
-    Optional<AlertOrigin> alert) {
+    Optional<AlertOrigin> alert,
+    Optional<Occasion> occasion) {
   public Proven {
     approvers = List.copyOf(approvers);
   }
 
   /** Of a call that nobody approved, in a run without a parent. */
   public Proven(boolean aside, String requester) {
-    this(aside, requester, List.of(), Optional.empty(), Optional.empty());
+    this(aside, requester, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 }

@@ -59,7 +59,12 @@ public final class Trust implements Credentials {
   public Proven checkRun(ActionCall call, Caller caller) {
     StartRecord start = lineage.of(call, caller).start();
     return new Proven(
-        false, start.requester().name(), List.of(), lineage.root(caller), start.alert());
+        false,
+        start.requester().name(),
+        List.of(),
+        lineage.root(caller),
+        start.alert(),
+        start.occasion());
   }
 
   @Override
@@ -80,7 +85,8 @@ public final class Trust implements Credentials {
         origin.start().requester().name(),
         approvers,
         lineage.root(caller),
-        origin.start().alert());
+        origin.start().alert(),
+        origin.start().occasion());
   }
 
   @Override

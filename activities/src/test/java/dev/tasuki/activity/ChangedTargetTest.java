@@ -144,6 +144,8 @@ class ChangedTargetTest {
         .filter(contract -> contract.risk().changes())
         // Its facts differ by operation: CallAwsHandTest.
         .filter(contract -> !contract.name().equals("aws.call"))
+        // The incident checks each command itself, as it stands then.
+        .filter(contract -> !contract.name().startsWith("incident."))
         // What a person does rests on no facts that a hand reads.
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
 

@@ -21,6 +21,7 @@ import dev.tasuki.outbound.AddressGuard;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackFailures;
 import io.temporal.failure.ApplicationFailure;
@@ -74,12 +75,13 @@ public record HandsOfYaml(HandList hands, Systems systems) {
                 secrets,
                 () -> List.copyOf(configuration.freezes().values()),
                 name -> new TargetLookup(configuration).find(name).orElseThrow(),
-                slack)
+                slack,
+                IncidentRouting.NONE)
             .on(systems, SdkCalls.NONE),
         systems);
   }
 
-  private static TasukiConfiguration configuration(String yaml) {
+  public static TasukiConfiguration configuration(String yaml) {
     try {
       Path file = Files.writeString(Files.createTempFile("tasuki", ".yml"), yaml);
       Loaded loaded = ConfigurationReader.read(file, new TreeMap<>());

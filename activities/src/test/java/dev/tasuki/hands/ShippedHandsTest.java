@@ -16,6 +16,7 @@ import dev.tasuki.activity.ReadingHand;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
+import dev.tasuki.incidenthand.RecordedIncidents;
 import dev.tasuki.slack.PostMessageHand;
 import dev.tasuki.slack.SlackApi;
 import java.time.Duration;
@@ -35,7 +36,9 @@ class ShippedHandsTest {
                           && !type.getModifiers().contains(JavaModifier.ABSTRACT))
               .toList();
 
-  private final HandList shipped = ShippedHands.unconnected();
+  private final HandList shipped =
+      ShippedHands.unconnected()
+          .with(IncidentHands.on(new RecordedIncidents(), HandsOfYaml.configuration("")));
 
   private record Unprepared(ActionContract<CordonNode.Input, CordonNode.Output> contract)
       implements ReadingHand<CordonNode.Input, CordonNode.Output> {

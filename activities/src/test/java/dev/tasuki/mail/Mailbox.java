@@ -23,7 +23,7 @@ public final class Mailbox implements AutoCloseable {
   public record Delivery(List<String> to, String data) {}
 
   public final List<Delivery> taken = new CopyOnWriteArrayList<>();
-  volatile boolean losesAnswer;
+  public volatile boolean losesAnswer;
   private final SMTPServer server;
 
   public Mailbox(UnaryOperator<SMTPServer.Builder> settings) {

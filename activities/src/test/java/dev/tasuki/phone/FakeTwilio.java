@@ -25,7 +25,7 @@ import org.xml.sax.InputSource;
  * the second look.
  */
 public final class FakeTwilio implements AutoCloseable {
-  static final String FLOW = "FW22222222222222222222222222222222";
+  public static final String FLOW = "FW22222222222222222222222222222222";
   private static final String ACCOUNT = "AC" + "1".repeat(32);
 
   /** Number and spoken text of each call. */
@@ -35,9 +35,9 @@ public final class FakeTwilio implements AutoCloseable {
    * The status with which requests of a method are refused; with 0 they have their effect and no
    * answer.
    */
-  final Map<String, Integer> faults = new ConcurrentHashMap<>();
+  public final Map<String, Integer> faults = new ConcurrentHashMap<>();
 
-  volatile String ending = "completed";
+  public volatile String ending = "completed";
   private final AtomicInteger looks = new AtomicInteger();
   private final LoopbackServer server = new LoopbackServer(this::serve);
 

@@ -79,7 +79,7 @@ public final class ChangedChannels {
 
     @Override
     public Hand<?, ?> hand() {
-      return new PostMessageHand(api, channel);
+      return new PostMessageHand(api, channel, IncidentRouting.NONE);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.Verb;
+import dev.tasuki.incident.IncidentView;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.record.Person;
 import dev.tasuki.run.RunView;
@@ -28,11 +29,22 @@ public final class Mentions {
   private final People people;
   private final Allowances allowances;
   private final InstantSource clock;
+  private final String commander;
 
   public Mentions(People people, Policy policy, InstantSource clock) {
+    this(people, new Allowances(policy.may()), clock, "");
+  }
+
+  private Mentions(People people, Allowances allowances, InstantSource clock, String commander) {
     this.people = people;
-    this.allowances = new Allowances(policy.may());
+    this.allowances = allowances;
     this.clock = clock;
+    this.commander = commander;
+  }
+
+  /** The same for a run whose incident this person commands. */
+  public Mentions commandedBy(String person) {
+    return new Mentions(people, allowances, clock, person);
   }
 
   /** Those who may answer a question; nobody decides about what they asked for themselves. */
@@ -95,6 +107,7 @@ public final class Mentions {
 
   private boolean in(Member member, Collection<String> groups) {
     return groups.contains(member.name())
+        || (groups.contains(IncidentView.COMMANDER) && member.name().equals(commander))
         || people.groupsOf(member.name(), clock.instant()).stream().anyMatch(groups::contains);
   }
 

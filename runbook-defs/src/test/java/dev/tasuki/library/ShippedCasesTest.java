@@ -73,7 +73,13 @@ final class ShippedCasesTest {
   @ParameterizedTest
   @MethodSource("trials")
   void eachGuardAndPremiseStopsAnApprovedRunByWhatItReads(Trial trial) {
+    // The runbooks of incidents ask for no approval, and the runbooks that they start only
+    // diagnose.
+    boolean leads = runbook(trial).definition().category().equals("incident");
     for (String guard : runbook(trial).pin().guards().keySet()) {
+      if (leads && !guard.startsWith("incident-")) {
+        continue;
+      }
       assertThat(
               names(
                   trial,
@@ -81,8 +87,9 @@ final class ShippedCasesTest {
                       one.answers().keySet().stream().anyMatch(key -> key.startsWith(guard + "/"))
                           && !one.answers().containsKey(guard)
                           && differs(trial, one, guard)
-                          && one.people().stream()
-                              .anyMatch(act -> act.deed() instanceof PersonAct.Deed.Approve)
+                          && (leads
+                              || one.people().stream()
+                                  .anyMatch(act -> act.deed() instanceof PersonAct.Deed.Approve))
                           && ends(one, RunState.NO_ACTION, RunState.ABORTED, RunState.FAILED)))
           .as("cases in which %s does not hold", guard)
           .isNotEmpty();

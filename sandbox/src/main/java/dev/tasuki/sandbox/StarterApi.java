@@ -30,7 +30,7 @@ public final class StarterApi {
           .build();
   private volatile String base;
 
-  StarterApi(String base) {
+  public StarterApi(String base) {
     this.base = base;
   }
 

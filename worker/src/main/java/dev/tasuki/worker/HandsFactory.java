@@ -1,6 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.activity.EngineActivity;
+import dev.tasuki.activity.HandList;
 import dev.tasuki.activity.HandsActivity;
 import dev.tasuki.activity.StoreEvidence;
 import dev.tasuki.attempt.IncidentAccess;
@@ -18,6 +19,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WebUi;
+import dev.tasuki.hands.IncidentHands;
 import dev.tasuki.hands.InstallationHands;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.journal.Journal;
@@ -28,16 +30,21 @@ import dev.tasuki.kubernetes.container.PodWorks;
 import dev.tasuki.kubernetes.node.Uploads;
 import dev.tasuki.kubernetes.read.ListChoices;
 import dev.tasuki.monitoring.MonitoringApis;
+import dev.tasuki.notice.DeliverNotice;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.pager.PageGroups;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStore;
+import dev.tasuki.people.Addressees;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.runmessage.Mentions;
 import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.slack.Announcer;
+import dev.tasuki.slack.IncidentChannel;
+import dev.tasuki.slack.IncidentPosts;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackFailures;
 import dev.tasuki.slack.TellNotice;
@@ -155,6 +162,7 @@ final class HandsFactory {
       Journal journal,
       Systems systems,
       Verifier verifier,
+      IncidentAccess incidents,
       MoreHands more) {
     Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -178,6 +186,7 @@ final class HandsFactory {
     engine.add(new AskForSwitches(client));
     engine.add(new StoreEvidence(store));
     engine.add(new ListChoices(clusters, verifier, InstantSource.system()));
+    IncidentRouting routing = new IncidentRouting(Optional.of(incidents));
     Optional<Slack> slack = configuration.slack();
     Optional<SlackApi> slackApi = Optional.empty();
     if (slack.isPresent()) {
@@ -191,7 +200,8 @@ final class HandsFactory {
               new WebUi(configuration)::of,
               pager::run);
       engine.add(
-          counts.counted(new Announcer(api, announcing(configuration, slack.get()), around)));
+          counts.counted(
+              new Announcer(api, announcing(configuration, slack.get()), around, routing)));
       engine.add(
           counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
       engine.add(
@@ -203,9 +213,10 @@ final class HandsFactory {
             secrets,
             switches::freezes,
             name -> places.run(new TargetRequest(name)),
-            slackApi);
+            slackApi,
+            routing);
     Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
-    return new HandsActivity(
+    HandList hands =
         ShippedHands.on(
                 clusters,
                 works,
@@ -215,7 +226,21 @@ final class HandsFactory {
                 installation,
                 new MonitoringApis(
                     systems, system -> new PrometheusSigning(accounts, system)::headers))
-            .with(more.hands()),
+            .with(IncidentHands.on(incidents, configuration))
+            .with(more.hands());
+    Addressees people = installation.people();
+    slackApi.ifPresent(
+        api -> engine.add(counts.counted(new IncidentChannel(api, people, configuration))));
+    engine.add(
+        new DeliverNotice(
+            configuration,
+            people,
+            places::find,
+            hands,
+            pager,
+            slackApi.map(api -> new IncidentPosts(api, people, configuration))));
+    return new HandsActivity(
+        hands,
         engine,
         credentials,
         switches,

@@ -86,7 +86,7 @@ public final class WorkerApplication {
   }
 
   /** A running worker; empty, with the reason told, if it cannot listen or be put together. */
-  static Optional<ApplicationContext> start(
+  public static Optional<ApplicationContext> start(
       TasukiConfiguration configuration, Secrets secrets, Verifier verifier, PrintStream err) {
     return start(configuration, secrets, verifier, err, new MoreHands(List.of()));
   }

@@ -37,7 +37,11 @@ final class WholeLibraryTest {
 
     assertThat(troubles)
         .allSatisfy(trouble -> assertThat(trouble.story()).containsOnlyKeys("en", "ja"));
-    assertThat(troubles).extracting(Trouble::runbook).hasSameElementsAs(SHIPPED.keySet());
+    // Those of incidents mend nothing; WholeNightIT plays them.
+    assertThat(troubles)
+        .extracting(Trouble::runbook)
+        .hasSameElementsAs(
+            SHIPPED.keySet().stream().filter(id -> !id.startsWith("incident-")).toList());
     assertThat(TroubleFiles.names())
         .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
   }

@@ -207,6 +207,9 @@ public final class KubernetesStandIn implements KubernetesCluster {
       version.put("major", "1").put("minor", "35").put("gitVersion", "v1.35.4");
       return Optional.of(response(200, version));
     }
+    if (List.of("/readyz", "/livez").contains(request.path())) {
+      return Optional.of(LoopbackHttp.Response.text(200, "ok"));
+    }
     Optional<ObjectNode> review = reviews.answer(request);
     if (review.isPresent()) {
       return Optional.of(response(201, review.get()));

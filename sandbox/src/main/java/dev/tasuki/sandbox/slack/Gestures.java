@@ -33,18 +33,24 @@ public final class Gestures {
 
   public Gestures signing(Signing signing) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), signing, sender.channel()));
+        slack,
+        workspace,
+        new Sender(sender.user(), sender.team(), sender.app(), signing, sender.channel()));
   }
 
   /** As somebody of another workspace, who shares the channel. */
   public Gestures ofTeam(String team) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), team, sender.app(), sender.signing(), sender.channel()));
+        slack,
+        workspace,
+        new Sender(sender.user(), team, sender.app(), sender.signing(), sender.channel()));
   }
 
   public Gestures byApp(String app) {
     return new Gestures(
-        slack, workspace, new Sender(sender.user(), sender.team(), app, sender.signing(), sender.channel()));
+        slack,
+        workspace,
+        new Sender(sender.user(), sender.team(), app, sender.signing(), sender.channel()));
   }
 
   /** Typing in another channel, which the user has to be able to open. */
@@ -52,7 +58,10 @@ public final class Gestures {
     if (!slack.channels(user()).containsKey(channel)) {
       throw new IllegalArgumentException(user() + " sees no channel " + channel);
     }
-    return new Gestures(slack, workspace, new Sender(sender.user(), sender.team(), sender.app(), sender.signing(), channel));
+    return new Gestures(
+        slack,
+        workspace,
+        new Sender(sender.user(), sender.team(), sender.app(), sender.signing(), channel));
   }
 
   /** Types what follows {@code /runbook}. */

@@ -15,6 +15,7 @@ final class OpenedChannels {
   /** Slack may give fewer items than were asked for; here it does, so that paging is tried. */
   private static final int PAGE = 2;
 
+  private static final String APP = "U0TASUKI";
   private static final int LONGEST_TOPIC = 250;
 
   private final SlackStandIn.Options options;
@@ -62,7 +63,7 @@ final class OpenedChannels {
   synchronized Map<String, Object> call(String method, SortedMap<String, String> in)
       throws Refusal {
     return switch (method) {
-      case "conversations.create" -> create(in);
+      case "conversations.create" -> create(in, APP);
       case "conversations.invite" -> invite(in);
       case "conversations.setTopic" -> setTopic(in);
       case "conversations.members" -> page(in, "members", List.copyOf(channel(in).members()));
@@ -84,7 +85,8 @@ final class OpenedChannels {
     };
   }
 
-  private Map<String, Object> create(SortedMap<String, String> in) throws Refusal {
+  synchronized Map<String, Object> create(SortedMap<String, String> in, String creator)
+      throws Refusal {
     String name = in.getOrDefault("name", "");
     if (!name.matches("[-a-z0-9_]{1,80}")) {
       throw new Refusal("invalid_name");
@@ -101,6 +103,8 @@ final class OpenedChannels {
             id,
             "name",
             name,
+            "creator",
+            creator,
             "is_private",
             WebApi.flag(in, "is_private"),
             "topic",
@@ -109,7 +113,7 @@ final class OpenedChannels {
         id,
         new Opened(
             new TreeMap<>(json),
-            new TreeSet<>(Set.of("U0TASUKI")),
+            new TreeSet<>(List.of(APP, creator)),
             new Workspace(options.clock())));
     return WebApi.ok("channel", json);
   }

@@ -43,7 +43,7 @@ final class Scopes {
               "channels:read",
               "groups:read",
               "groups:write",
-"pins:write"));
+              "pins:write"));
 
   void take(String scope) {
     given.remove(scope);

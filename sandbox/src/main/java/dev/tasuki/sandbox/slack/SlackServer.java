@@ -80,7 +80,10 @@ final class SlackServer {
       if (!shown.equals(connects ? standIn.appToken() : token)) {
         throw new WebApi.Refusal("invalid_auth");
       }
-      Optional<String> lacking = scopes.lacking(method, WebApi.flag(in, "is_private") || standIn.isPrivate(in.getOrDefault("channel", "")));
+      Optional<String> lacking =
+          scopes.lacking(
+              method,
+              WebApi.flag(in, "is_private") || standIn.isPrivate(in.getOrDefault("channel", "")));
       if (lacking.isPresent()) {
         return unscoped(method, in, lacking.get());
       }

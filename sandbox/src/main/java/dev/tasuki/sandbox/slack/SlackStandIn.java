@@ -1,5 +1,4 @@
 package dev.tasuki.sandbox.slack;
-import java.util.Set;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.standin.Barrier;
@@ -12,6 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -112,7 +112,8 @@ public final class SlackStandIn implements AutoCloseable {
     return new Gestures(
         this,
         workspace,
-        new Gestures.Sender(user(user), options.team(), Gestures.APP, Signing.GENUINE, options.channel()));
+        new Gestures.Sender(
+            user(user), options.team(), Gestures.APP, Signing.GENUINE, options.channel()));
   }
 
   public SlackFaults faults() {
@@ -135,11 +136,18 @@ public final class SlackStandIn implements AutoCloseable {
 
   /** Makes a channel that the app is in; its id. */
   public String addChannel(String name) {
+    return addChannel(name, false, "U0TASUKI");
+  }
+
+  /** The same by a user, who invites the app. */
+  public String addChannel(String name, boolean isPrivate, String creator) {
     try {
       return JsonTrees.text(
           JsonTrees.map(
                   channels
-                      .call("conversations.create", new TreeMap<>(Map.of("name", name)))
+                      .create(
+                          new TreeMap<>(Map.of("name", name, "is_private", "" + isPrivate)),
+                          creator)
                       .get("channel"))
               .get("id"));
     } catch (WebApi.Refusal e) {

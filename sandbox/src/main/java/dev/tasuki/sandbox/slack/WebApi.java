@@ -127,7 +127,8 @@ final class WebApi {
       throw new Refusal("channel_not_found");
     }
     String user = in.getOrDefault("user", "");
-    if (users.user(user, false).isEmpty() || !opened.namesFor(user).containsKey(in.get("channel"))) {
+    if (users.user(user, false).isEmpty()
+        || !opened.namesFor(user).containsKey(in.get("channel"))) {
       throw new Refusal("user_not_in_channel");
     }
     EphemeralMessage told = workspace.tell(user, text(in), blocks(in));

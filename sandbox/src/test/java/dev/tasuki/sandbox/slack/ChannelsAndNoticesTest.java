@@ -14,6 +14,7 @@ import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.NotifyHand;
 import dev.tasuki.slack.OpenChannelHand;
 import dev.tasuki.slack.PostMessageHand;
@@ -97,7 +98,8 @@ class ChannelsAndNoticesTest {
   @Test
   void eachPersonIsMentionedBeforeTheirLanguageInOneMessageThatIsFoundAgain() {
     NotifyHand hand =
-        new NotifyHand(new PostMessageHand(fixture.api, SlackFixture.CHANNEL), people);
+        new NotifyHand(
+            new PostMessageHand(fixture.api, SlackFixture.CHANNEL, IncidentRouting.NONE), people);
     NotifyPeople.Input input =
         new NotifyPeople.Input(
             List.of("@sre", "nobody"),

@@ -9,6 +9,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.PostMessageHand;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,8 @@ class PostMessageTest {
   @Test
   void postsAfterTheFenceAndTheProbeFindsItByItsToken() throws Exception {
     try (SlackFixture fixture = new SlackFixture()) {
-      PostMessageHand hand = new PostMessageHand(fixture.api, SlackFixture.CHANNEL);
+      PostMessageHand hand =
+          new PostMessageHand(fixture.api, SlackFixture.CHANNEL, IncidentRouting.NONE);
       Input input = new Input("", "Ready again <!here> & well");
       RecordingAttempt mine = attempt(fixture, 1);
       assertThat(hand.probe(input, mine)).isInstanceOf(ProbeAnswer.DidNotHappen.class);

@@ -23,6 +23,7 @@ import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.sandbox.standin.Content;
 import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.slack.Announcer;
+import dev.tasuki.slack.IncidentRouting;
 import dev.tasuki.slack.SlackApi;
 import dev.tasuki.starter.slack.SlackEndpoint;
 import java.io.IOException;
@@ -56,6 +57,7 @@ final class SlackFixture implements AutoCloseable {
   final SlackStandIn slack;
   final List<PageRequest> paged = new CopyOnWriteArrayList<>();
   final RecordingRunService service = new RecordingRunService();
+  final RecordingIncidents incidents = new RecordingIncidents();
   final List<String> audited = new CopyOnWriteArrayList<>();
   final SlackApi api;
   final Announcer announcer;
@@ -99,7 +101,8 @@ final class SlackFixture implements AutoCloseable {
                 user -> Optional.ofNullable(PEOPLE.get(user)),
                 (user, _) -> audited.add(user),
                 clock),
-            service);
+            service,
+            incidents);
     starter = LoopbackHttp.start(0, request -> Optional.of(enter(request)));
     slack.connect(URI.create(starter.url()));
   }
@@ -132,7 +135,8 @@ final class SlackFixture implements AutoCloseable {
             channel -> routing.language(channel).orElse(language),
             _ -> true,
             clock),
-        around());
+        around(),
+        new IncidentRouting(Optional.of(incidents)));
   }
 
   /** Alice is on call, bob stands behind; a pager that notes whom it woke. */

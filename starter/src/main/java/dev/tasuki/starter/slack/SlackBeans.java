@@ -7,6 +7,7 @@ import dev.tasuki.signature.Signer;
 import dev.tasuki.slackapp.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
+import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.RunLocks;
 import dev.tasuki.starter.run.RunViewers;
@@ -33,6 +34,7 @@ final class SlackBeans {
       Secrets secrets,
       Identities identities,
       RunService service,
+      Incidents incidents,
       Audit audit,
       Clock clock) {
     SlackEndpoint.Settings settings =
@@ -42,7 +44,10 @@ final class SlackBeans {
             identities::bySlackUser,
             (user, why) -> audit.refused("access", "slack:" + user, SlackApp.COMMAND, why),
             clock);
-    return new SlackEntrance(configuration.slack().map(_ -> new SlackEndpoint(settings, service)));
+    return new SlackEntrance(
+        configuration
+            .slack()
+            .map(_ -> new SlackEndpoint(settings, service, new StarterIncidentService(incidents))));
   }
 
   @Singleton

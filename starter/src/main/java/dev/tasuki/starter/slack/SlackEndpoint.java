@@ -12,6 +12,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.slack.dialog.Declined;
 import dev.tasuki.starter.slack.dialog.Dialogs;
+import dev.tasuki.starter.slack.dialog.IncidentService;
 import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.SlackReply;
@@ -71,7 +72,7 @@ public final class SlackEndpoint implements AutoCloseable {
   /** What Slack is answered. */
   public record Answer(int status, Optional<String> contentType, String body) {}
 
-  public SlackEndpoint(Settings settings, RunService service) {
+  public SlackEndpoint(Settings settings, RunService service, IncidentService incidents) {
     TasukiConfiguration.Slack slack = settings.slack();
     Secrets secrets = settings.secrets();
     this.settings = settings;
@@ -84,7 +85,7 @@ public final class SlackEndpoint implements AutoCloseable {
                     settings.clock()));
     this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()));
     this.people = new SlackPeople(settings, calls);
-    this.dialogs = new Dialogs(service, settings.configuration(), settings.clock());
+    this.dialogs = new Dialogs(service, incidents, settings.configuration(), settings.clock());
     this.socket =
         slack
             .appToken()

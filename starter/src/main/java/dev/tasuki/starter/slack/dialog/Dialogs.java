@@ -3,6 +3,7 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.blockkit.StartOffer;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incidentmessage.IncidentButtons;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.record.WayOn;
@@ -25,13 +26,19 @@ public final class Dialogs {
   private final Map<String, Function<PersonRequest, SlackReply>> buttons = new TreeMap<>();
   private final Map<String, Function<PersonRequest, SlackReply>> forms = new TreeMap<>();
   private final LoadedChoices choices;
+  private final IncidentDialog incident;
 
-  public Dialogs(RunService service, TasukiConfiguration configuration, InstantSource clock) {
+  public Dialogs(
+      RunService service,
+      IncidentService incidents,
+      TasukiConfiguration configuration,
+      InstantSource clock) {
     choices = new LoadedChoices(service, configuration);
+    incident = new IncidentDialog(incidents, configuration, clock);
     HomeDialog home = new HomeDialog(service, new TargetLookup(configuration));
     SearchDialog search = new SearchDialog(service);
     StartForm form = new StartForm(service, choices);
-    StartDialog start = new StartDialog(service, form);
+    StartDialog start = new StartDialog(service, form, incident::here);
     RunDialog run = new RunDialog(service, configuration, clock, home);
     DecisionDialog decision = new DecisionDialog(service);
     HeldDialog held = new HeldDialog(service);
@@ -71,11 +78,26 @@ public final class Dialogs {
     dialog(RunButtons.PAUSE, pause::askPause, pause::sent);
     dialog(RunButtons.RESUME, pause::askResume, pause::sent);
     dialog(RunButtons.STOP, held::askStop, held::stopped);
+    incidentDialogs(new OpeningDialog(incidents, configuration));
     for (WayOn way : WayOn.values()) {
       dialog(
           RunButtons.way(way.word()),
           visit -> held.ask(visit, way),
           visit -> held.ordered(visit, way));
+    }
+  }
+
+  private void incidentDialogs(OpeningDialog opening) {
+    dialog(OpeningDialog.FORM, asked -> opening.ask(asked, ""), opening::sent);
+    buttons.put(IncidentButtons.of("show"), asked -> incident.show(asked, asked.request().value()));
+    buttons.put(
+        IncidentButtons.of("summary"), asked -> incident.summary(asked, asked.request().value()));
+    buttons.put(IncidentButtons.of("more"), incident::more);
+    for (IncidentCommands.Form form : IncidentCommands.ALL) {
+      dialog(
+          IncidentButtons.of(form.word()),
+          asked -> incident.clicked(asked, form),
+          asked -> incident.sent(asked, form));
     }
   }
 
@@ -100,6 +122,10 @@ public final class Dialogs {
   }
 
   private SlackReply command(PersonRequest visit) {
+    String[] line = IncidentDialog.firstWord(TypedCommand.unescaped(visit.request().value()));
+    if (TypedCommand.narrow(line[0]).matches("(?i)incidents?")) {
+      return incident.typed(visit, line.length > 1 ? line[1] : "");
+    }
     TypedCommand typed = TypedCommand.parse(visit.request().value());
     BiFunction<PersonRequest, TypedCommand, SlackReply> handler = words.get(typed.verb());
     if (handler == null) {

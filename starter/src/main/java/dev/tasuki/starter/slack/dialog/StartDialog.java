@@ -27,7 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** From a form or a typed line to the plan, and from its confirmation to the run. */
-record StartDialog(RunService service, StartForm form) {
+record StartDialog(
+    RunService service, StartForm form, Function<PersonRequest, Optional<String>> incidentHere) {
   static final String PLAN = "tasuki.plan";
 
   private static final String NAME = "name";
@@ -43,7 +44,7 @@ record StartDialog(RunService service, StartForm form) {
   /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
     RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
-    StartRequest request = request(runbook, typed);
+    StartRequest request = here(visit, request(runbook, typed));
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
@@ -91,7 +92,7 @@ record StartDialog(RunService service, StartForm form) {
   }
 
   SlackReply filledIn(PersonRequest visit) {
-    StartRequest request = form.read(visit);
+    StartRequest request = here(visit, form.read(visit));
     Map<String, String> mistakes =
         ParameterFields.mistakes(
             visit, form.runbook(visit, request.runbook()).parameters(), request.parameters());
@@ -106,13 +107,15 @@ record StartDialog(RunService service, StartForm form) {
     return plan(
         visit,
         new Shown(
-            new StartRequest(
-                view.runbook(),
-                Optional.of(view.target()).filter(Target::isPlace).map(Target::name),
-                view.parameters(),
-                Optional.of(Mode.EXECUTE.word()),
-                Optional.of(view.alert().map(AlertOrigin::name).orElse(view.reason())),
-                Optional.empty()),
+            here(
+                visit,
+                new StartRequest(
+                    view.runbook(),
+                    Optional.of(view.target()).filter(Target::isPlace).map(Target::name),
+                    view.parameters(),
+                    Optional.of(Mode.EXECUTE.word()),
+                    Optional.of(view.alert().map(AlertOrigin::name).orElse(view.reason())),
+                    Optional.empty())),
             "slack-" + view.firstRunId()));
   }
 
@@ -170,6 +173,19 @@ record StartDialog(RunService service, StartForm form) {
             new Block.Actions(
                 "started",
                 List.of(Block.Button.of(visit.text("open"), RunButtons.DETAILS, answer.id())))));
+  }
+
+  /** What is started in the channel of an incident belongs to it. */
+  private StartRequest here(PersonRequest visit, StartRequest request) {
+    return new StartRequest(
+        request.runbook(),
+        request.target(),
+        request.parameters(),
+        request.mode(),
+        request.reason(),
+        request.definition(),
+        request.incident().or(() -> incidentHere.apply(visit)),
+        request.drill());
   }
 
   private static Shown pinned(Shown asked, PlanAnswer plan) {

@@ -1,0 +1,93 @@
+package dev.tasuki.incidenthand;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHand;
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.catalogue.incident.GetIncident.Input;
+import dev.tasuki.catalogue.incident.GetIncident.Output;
+import dev.tasuki.catalogue.incident.GetIncident.Todo;
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.IncidentWords;
+import dev.tasuki.message.ShortText;
+import dev.tasuki.run.RunView;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Reads an incident for a runbook.
+ *
+ * @param project for the tickets of incidents; empty for none
+ */
+public record GetIncidentHand(
+    IncidentAccess incidents, String project, Locale language, ZoneId zone)
+    implements ReadingHand<Input, Output> {
+  private static final int LINE = 200;
+
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    IncidentView view = incidents.view(attempt.call().run(), input.id());
+    String asking = attempt.call().run().workflowId() + ":";
+    boolean restricted = !view.opening().restrictedTo().isEmpty();
+    List<IncidentRun> changing =
+        view.runs().stream().filter(run -> !run.changes().isEmpty()).toList();
+    return new Output(
+        ShortText.of(view.opening().title(), LINE),
+        view.opening().service(),
+        view.severity().word(),
+        view.phase().word(),
+        view.phaseSince(),
+        view.detected(),
+        view.commander().map(IncidentView.Said::by).orElse(""),
+        restricted,
+        language.getLanguage(),
+        view.links().getOrDefault("ticket", ""),
+        restricted || view.opening().drill() ? "" : project,
+        view.runs().reversed().stream().limit(100).map(IncidentRun::id).toList().reversed(),
+        changing.stream().map(IncidentRun::target).distinct().sorted().limit(100).toList(),
+        changing.stream()
+            .flatMap(run -> run.changes().stream())
+            .map(RunView.Change::action)
+            .distinct()
+            .sorted()
+            .limit(100)
+            .toList(),
+        view.obstacles().stream()
+            .filter(it -> it.cause() != IncidentView.Cause.RUN || !asking.startsWith(it.id() + ":"))
+            .limit(20)
+            .map(it -> ShortText.of(IncidentWords.obstacle(it, language), 400))
+            .toList(),
+        view.missingFields(),
+        view.prevention().stream()
+            .filter(it -> it.done().isEmpty())
+            .limit(50)
+            .map(this::todo)
+            .toList(),
+        view.rule().review().word(),
+        businessDaysAfter(view.phaseSince(), view.rule().reviewWithinDays()));
+  }
+
+  private Todo todo(IncidentView.Prevention it) {
+    return new Todo(
+        it.number(),
+        ShortText.of(it.what(), LINE),
+        it.owner(),
+        LocalDate.ofInstant(it.due(), zone).toString(),
+        ShortText.of(it.ticket(), LINE));
+  }
+
+  /** Monday to Friday; holidays are not known. */
+  private Instant businessDaysAfter(Instant begin, int days) {
+    return Stream.iterate(begin.atZone(zone).plusDays(1), day -> day.plusDays(1))
+        .filter(day -> day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0)
+        .skip(Math.max(0, days - 1))
+        .findFirst()
+        .orElseThrow()
+        .toInstant();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.tasuki.incidenthand;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.catalogue.incident.UpdateIncident;
+import dev.tasuki.incident.IncidentCommand;
+import java.util.List;
+import java.util.Map;
+
+/** Sends the command of a step under its token, by which the incident counts it once. */
+final class IncidentOrders {
+  private IncidentOrders() {}
+
+  static Prepared<UpdateIncident.Output> of(
+      IncidentAccess incidents, String id, IncidentCommand command, Attempt attempt) {
+    return Prepared.change(
+        Map.of(),
+        List.of("gives the incident %s a command".formatted(id)),
+        () -> {
+          attempt.fence();
+          var _ = incidents.order(attempt.call().run(), id, command, attempt.call().token());
+          return new UpdateIncident.Output(true);
+        });
+  }
+}

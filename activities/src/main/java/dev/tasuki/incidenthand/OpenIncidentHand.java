@@ -1,0 +1,103 @@
+package dev.tasuki.incidenthand;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.incident.OpenIncident.Input;
+import dev.tasuki.catalogue.incident.OpenIncident.Output;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Occasion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Opens an incident unless there is one for the run. A lost attempt's incident is then that one.
+ *
+ * @param csirt is called into an incident that is joined with signs of an attacker
+ */
+public record OpenIncidentHand(IncidentAccess incidents, Optional<String> csirt)
+    implements PreparingHand<Input, Output> {
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    IncidentSeverity byImpact = IncidentSeverity.ofImpact(input.impact(), input.security());
+    IncidentSeverity severity =
+        IncidentSeverity.of(input.atLeast())
+            .filter(least -> least.above(byImpact))
+            .orElse(byImpact);
+    ActionCall call = attempt.call();
+    Optional<Occasion> occasion = attempt.proven().occasion();
+    boolean drill = occasion.filter(Occasion::drill).isPresent();
+    if (occasion.flatMap(Occasion::restrictedTo).isPresent()
+        && occasion.flatMap(Occasion::severity).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.INCIDENT_REFUSED,
+          "a restricted run opens no incident; open it yourself, and start the run in it");
+    }
+    Optional<String> there =
+        occasion
+            .filter(it -> it.severity().isPresent())
+            .map(Occasion::incident)
+            .or(
+                () ->
+                    drill
+                        ? Optional.empty()
+                        : incidents.openFor(call.run(), call.target().name(), input.service()));
+    if (there.isPresent()) {
+      return Prepared.change(
+          Map.of(),
+          List.of("joins the open incident"),
+          () -> join(there.get(), input, severity, attempt));
+    }
+    IncidentOpening opening =
+        new IncidentOpening(
+            input.title(),
+            input.service(),
+            call.target().isPlace() ? List.of(call.target().name()) : List.of(),
+            severity,
+            input.why(),
+            input.security(),
+            "",
+            drill,
+            input.detected().or(() -> Optional.of(call.lineage().since())));
+    return Prepared.change(
+        Map.of(),
+        List.of("opens an incident of %s, which calls people".formatted(severity.word())),
+        () -> {
+          attempt.fence();
+          return new Output(true, incidents.open(call.run(), opening, call.token()));
+        });
+  }
+
+  private Output join(String id, Input input, IncidentSeverity severity, Attempt attempt) {
+    RunReference run = attempt.call().run();
+    IncidentView view = incidents.view(run, id);
+    List<IncidentCommand> commands = new ArrayList<>();
+    if (view.runs().stream().noneMatch(known -> known.id().equals(run.workflowId()))) {
+      commands.add(new IncidentCommand.Join(run.workflowId()));
+    }
+    if (severity.above(view.severity())) {
+      commands.add(new IncidentCommand.SetSeverity(severity, input.why()));
+    }
+    if (input.security() && !view.opening().security()) {
+      csirt.ifPresent(group -> commands.add(new IncidentCommand.Call(group, input.title())));
+    }
+    for (IncidentCommand command : commands) {
+      attempt.fence();
+      var _ =
+          incidents.order(
+              run, id, command, attempt.call().token() + command.getClass().getSimpleName());
+    }
+    return new Output(view.openedBy().equals(IncidentRecord.ofRun(run.workflowId()).name()), id);
+  }
+}

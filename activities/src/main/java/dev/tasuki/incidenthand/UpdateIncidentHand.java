@@ -1,0 +1,60 @@
+package dev.tasuki.incidenthand;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.catalogue.incident.UpdateIncident.Input;
+import dev.tasuki.catalogue.incident.UpdateIncident.Output;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.Optional;
+
+/** Gives the command that a step names. */
+public record UpdateIncidentHand(IncidentAccess incidents) implements PreparingHand<Input, Output> {
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return IncidentOrders.of(incidents, input.id(), command(input), attempt);
+  }
+
+  private static IncidentCommand command(Input input) {
+    String subject = input.subject();
+    String text = input.text();
+    return switch (input.op()) {
+      case "fact" -> new IncidentCommand.Fact(text, Optional.empty());
+      case "news" -> new IncidentCommand.News(text, false);
+      case "severity" ->
+          new IncidentCommand.SetSeverity(
+              IncidentSeverity.of(subject).orElseThrow(() -> wrong(input, "SEV2")), text);
+      case "phase" ->
+          new IncidentCommand.SetPhase(
+              IncidentPhase.of(subject).orElseThrow(() -> wrong(input, "monitoring")), text);
+      case "call" -> new IncidentCommand.Call(subject, text);
+      case "link" -> new IncidentCommand.Link(subject, text);
+      case "attach" -> new IncidentCommand.Attach(subject, text);
+      case "join" -> new IncidentCommand.Join(subject);
+      case "field" -> new IncidentCommand.Field(subject, text);
+      case "aware" -> new IncidentCommand.Aware(subject, Optional.empty(), text);
+      case "todo-ticket" -> new IncidentCommand.TodoTicket(number(input), text);
+      case "close" -> new IncidentCommand.Close(text);
+      default -> throw new IllegalArgumentException("the contract has no op " + input.op());
+    };
+  }
+
+  private static int number(Input input) {
+    if (!input.subject().matches("[0-9]{1,6}")) {
+      throw wrong(input, "1");
+    }
+    return Integer.parseInt(input.subject());
+  }
+
+  private static RunbookException wrong(Input input, String example) {
+    return new RunbookException(
+        RunbookError.INPUT_INVALID,
+        "\"%s\" is no subject of \"%s\"; write one such as \"%s\""
+            .formatted(input.subject(), input.op(), example));
+  }
+}

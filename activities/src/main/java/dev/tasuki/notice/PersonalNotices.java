@@ -1,0 +1,129 @@
+package dev.tasuki.notice;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.HandList;
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.catalogue.people.CallPhone;
+import dev.tasuki.catalogue.people.SendMail;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.people.Addressees;
+import dev.tasuki.people.Audience;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+/** Mails and phones people, each in their language. */
+record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
+  /** Then it is given up and logged: a call that nobody answers is made again in any case. */
+  private static final int ATTEMPTS = 5;
+
+  private static final int MOST_CALLS = 10;
+  private static final String ACKNOWLEDGED = "acknowledged";
+  private static final String ANSWERED = "answered";
+  private static final String UNANSWERED = "unanswered";
+
+  IncidentTold mail(IncidentDelivery delivery, Attempt attempt) {
+    Deliveries deliveries = new Deliveries(attempt, ATTEMPTS);
+    List<Member> members =
+        having(
+            delivery,
+            deliveries,
+            member -> member.contact().mail(),
+            "%s has no mail address in tasuki.yml");
+    for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
+      List<String> readers =
+          members.stream()
+              .filter(member -> language(member).equals(language))
+              .map(Member::name)
+              .toList();
+      if (!readers.isEmpty()) {
+        SendMail.Input mail =
+            new SendMail.Input(
+                readers, texts.subject(delivery, language), texts.body(delivery, language), "");
+        deliveries
+            .once(
+                language.getLanguage(),
+                readers,
+                hands.of(SendMail.CONTRACT),
+                mail,
+                SendMail.Output::messageId)
+            .ifPresent(_ -> readers.forEach(deliveries::reach));
+      }
+    }
+    return deliveries.told();
+  }
+
+  /** All phones ring at once: one call may take minutes. */
+  IncidentTold phone(IncidentDelivery delivery, Attempt attempt) {
+    Deliveries deliveries = new Deliveries(attempt, ATTEMPTS);
+    List<Member> members =
+        having(
+            delivery,
+            deliveries,
+            member -> member.contact().phone(),
+            "%s has no phone number in tasuki.yml");
+    members.stream()
+        .skip(MOST_CALLS)
+        .forEach(
+            member ->
+                deliveries.miss(
+                    "%s was not phoned, since at most %d people are phoned at once"
+                        .formatted(member.name(), MOST_CALLS)));
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      members.stream()
+          .limit(MOST_CALLS)
+          .map(
+              member ->
+                  CompletableFuture.runAsync(() -> ring(delivery, member, deliveries), threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    return deliveries.told();
+  }
+
+  private void ring(IncidentDelivery delivery, Member member, Deliveries deliveries) {
+    String name = member.name();
+    CallPhone.Input call = new CallPhone.Input(name, texts.spoken(delivery, language(member)), "");
+    Optional<String> end =
+        deliveries.once(
+            name, List.of(name), hands.of(CallPhone.CONTRACT), call, PersonalNotices::word);
+    if (end.equals(Optional.of(UNANSWERED))) {
+      deliveries.miss("%s did not pick up the phone".formatted(name));
+    } else if (end.isPresent()) {
+      deliveries.reach(name);
+      if (end.get().equals(ACKNOWLEDGED)) {
+        deliveries.acknowledge(name);
+      }
+    }
+  }
+
+  private static String word(CallPhone.Output end) {
+    if (end.acknowledged()) {
+      return ACKNOWLEDGED;
+    }
+    return end.answered() ? ANSWERED : UNANSWERED;
+  }
+
+  /** Those who have an address; the others are missed. */
+  private List<Member> having(
+      IncidentDelivery delivery,
+      Deliveries deliveries,
+      Function<Member, Optional<String>> address,
+      String lacking) {
+    Audience audience = Audience.of(delivery.notice().to(), delivery.view(), people);
+    audience.missed().forEach(deliveries::miss);
+    audience.members().stream()
+        .filter(member -> address.apply(member).isEmpty())
+        .forEach(member -> deliveries.miss(lacking.replace("%s", member.name())));
+    return audience.members().stream().filter(member -> address.apply(member).isPresent()).toList();
+  }
+
+  private Locale language(Member member) {
+    return people.readsJapanese(member) ? Locale.JAPANESE : Locale.ENGLISH;
+  }
+}

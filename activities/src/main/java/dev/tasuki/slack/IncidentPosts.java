@@ -1,0 +1,95 @@
+package dev.tasuki.slack;
+
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incidentmessage.IncidentMessages;
+import dev.tasuki.people.Addressees;
+import dev.tasuki.people.Audience;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Posts the notices of an incident in its channel, and invites and mentions whom they are for. May
+ * be repeated: a notice is first looked for by its key.
+ */
+public final class IncidentPosts {
+  /** Slack's clock and ours. */
+  private static final Duration SKEW = Duration.ofMinutes(5);
+
+  private final SlackApi slack;
+  private final Addressees people;
+  private final IncidentMessages messages;
+  private final String usual;
+
+  /** For a configuration that has Slack. */
+  public IncidentPosts(SlackApi slack, Addressees people, TasukiConfiguration configuration) {
+    this.slack = slack;
+    this.people = people;
+    this.messages = new IncidentMessages(configuration.language(), configuration.zone());
+    this.usual = configuration.slack().orElseThrow().channel();
+  }
+
+  /** If the channel is archived the usual one gets it, unless the incident is restricted. */
+  public IncidentTold post(IncidentDelivery delivery) {
+    IncidentView view = delivery.view();
+    Audience audience = Audience.of(delivery.notice().to(), view, people);
+    List<String> channels =
+        Stream.of(view.channel(), IncidentChannel.restricted(view) ? "" : usual)
+            .filter(channel -> !channel.isEmpty())
+            .distinct()
+            .toList();
+    String why = "the incident has no channel in Slack";
+    if (channels.isEmpty() && !delivery.messages().containsKey(IncidentChannel.NO_CHANNEL)) {
+      // Its private channel is still to come.
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, why);
+    }
+    for (String channel : channels) {
+      try {
+        post(delivery, channel, audience.slackUsers());
+        return told(audience);
+      } catch (SlackFailure e) {
+        if (!e.channelUnusable()) {
+          throw e;
+        }
+        why = String.valueOf(e.getMessage());
+      }
+    }
+    return new IncidentTold(List.of(), List.of(why), Optional.empty());
+  }
+
+  private void post(IncidentDelivery delivery, String channel, List<String> users) {
+    IncidentNotice notice = delivery.notice();
+    SlackApi.Place place = IncidentChannel.top(channel);
+    MessageMetadata metadata = IncidentChannel.metadata(delivery.view(), notice.key());
+    if (slack.find(place, metadata::isOn, notice.at().minus(SKEW)).isPresent()) {
+      return;
+    }
+    // Slack tells nobody of a mention in a channel that they are not in.
+    if (!users.isEmpty() && !channel.equals(usual)) {
+      IncidentChannel.dispensable(() -> new SlackChannels(slack).invite(channel, users));
+    }
+    var _ = slack.post(place, messages.notice(delivery.view(), notice, users), metadata);
+  }
+
+  private static IncidentTold told(Audience audience) {
+    List<String> reached = new ArrayList<>();
+    List<String> missed = new ArrayList<>(audience.missed());
+    for (Member member : audience.members()) {
+      if (member.slackUser().isPresent()) {
+        reached.add(member.name());
+      } else {
+        missed.add("%s has no slack-user in tasuki.yml".formatted(member.name()));
+      }
+    }
+    return new IncidentTold(reached, missed, Optional.empty());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.tasuki.catalogue.incident;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import java.time.Instant;
+import java.util.List;
+
+/** {@code incident.get}: a restricted incident is unknown to a run that does not belong to it. */
+public final class GetIncident {
+  public static final ActionContract<Input, Output> CONTRACT =
+      ActionContract.read("incident.get", Input.class, Output.class)
+          .summary("Reads how an incident stands, and what keeps it from being closed.")
+          .integration("Tasuki: its incidents")
+          .manual("tasuki incident show ${input.id}")
+          .build();
+
+  private GetIncident() {}
+
+  public record Input(
+      @Describe(value = "The id of the incident.", example = "INC-2026-0142")
+          @Bounds(min = "1", max = "100")
+          String id) {}
+
+  public record Output(
+      @Describe(value = "What is wrong.", example = "Checkout fails") @Bounds(max = "200")
+          String title,
+      @Describe(value = "The service that is hit; empty where nobody knows.", example = "checkout")
+          @Bounds(max = "100")
+          String service,
+      @Describe(value = "`SEV1` to `SEV4`.", example = "SEV2") @Bounds(max = "4") String severity,
+      @Describe(
+              value =
+                  "`investigating`, `identified`, `mitigating`, `monitoring`, `resolved` or `closed`.",
+              example = "resolved")
+          @Bounds(max = "16")
+          String phase,
+      @Describe(value = "Since when it is in this phase.", example = "2026-11-22T09:10:00Z")
+          Instant phaseSince,
+      @Describe(value = "When the trouble was noticed.", example = "2026-11-22T08:00:00Z")
+          Instant detected,
+      @Describe(value = "Who commands; empty until somebody has answered.", example = "hanako")
+          @Bounds(max = "63")
+          String commander,
+      @Describe(value = "Only one group may know of it.", example = "false") boolean restricted,
+      @Describe(
+              value =
+                  "`en` or `ja`: the language of the installation, for texts that a runbook writes.",
+              example = "ja")
+          @Bounds(max = "2")
+          String language,
+      @Describe(
+              value = "Address of its ticket; empty for none.",
+              example = "https://tracker.example.com/browse/OPS-12")
+          @Bounds(max = "2000")
+          String ticket,
+      @Describe(
+              value =
+                  "The project for its tickets, `incidents.tickets` of tasuki.yml; empty for none, and if it is restricted or a drill.",
+              example = "ops")
+          @Bounds(max = "63")
+          String project,
+      @Describe(value = "Ids of its last 100 runs.", example = "[ \"node-replace:prod-a:5f0c\" ]")
+          @Bounds(max = "100")
+          List<String> runs,
+      @Describe(
+              value = "The clusters and accounts that its runs changed something on.",
+              example = "[ prod-a ]")
+          @Bounds(max = "100")
+          List<String> changedTargets,
+      @Describe(
+              value = "The actions by which they did, each once.",
+              example = "[ kubernetes.cordon ]")
+          @Bounds(max = "100")
+          List<String> changedBy,
+      @Describe(
+              value = "Why it cannot be closed, apart from the run that asks; the first 20.",
+              example = "[ The outside report gdpr is neither made nor waived ]")
+          @Bounds(max = "20")
+          List<String> obstacles,
+      @Describe(
+              value = "Fields that its report needs and lacks: `occurred`, `cause`, `scope`.",
+              example = "[ cause ]")
+          @Bounds(max = "10")
+          List<String> missingFields,
+      @Describe(
+              value = "What is to prevent a repeat and is not done; the first 50.",
+              example = "[ { number: 1, what: Alert on the disk } ]")
+          @Bounds(max = "50")
+          List<Todo> todos,
+      @Describe(
+              value = "The review that its severity asks for: `full`, `short` or `ticket`.",
+              example = "full")
+          @Bounds(max = "16")
+          String review,
+      @Describe(
+              value =
+                  "When the review is due: so many business days after the present phase began.",
+              example = "2026-11-27T09:10:00Z")
+          Instant reviewDue) {
+    public Output {
+      runs = List.copyOf(runs);
+      changedTargets = List.copyOf(changedTargets);
+      changedBy = List.copyOf(changedBy);
+      obstacles = List.copyOf(obstacles);
+      missingFields = List.copyOf(missingFields);
+      todos = List.copyOf(todos);
+    }
+  }
+
+  /** One thing to do. */
+  public record Todo(
+      @Describe(value = "Its number in the incident.", example = "1") long number,
+      @Describe(value = "What is to be done.", example = "Alert on the disk") @Bounds(max = "200")
+          String what,
+      @Describe(value = "A person or a group.", example = "hanako") @Bounds(max = "100")
+          String owner,
+      @Describe(value = "The day by which it is due.", example = "2027-01-15") @Bounds(max = "10")
+          String due,
+      @Describe(value = "Its ticket; empty for none.", example = "OPS-13") @Bounds(max = "200")
+          String ticket) {}
+}

@@ -1,0 +1,50 @@
+package dev.tasuki.catalogue.incident;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.SameAs;
+import java.util.List;
+
+/**
+ * {@code incident.found}: what is left keeps the incident from being closed, until another look no
+ * longer finds it or a person settles it.
+ */
+public final class ReportLeftovers {
+  public static final ActionContract<Input, UpdateIncident.Output> CONTRACT =
+      ActionContract.change("incident.found", Input.class, UpdateIncident.Output.class)
+          .summary("Tells an incident what was looked for, and what of it is still there.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .inverse(UpdateIncident.CONTRACT.inverse())
+          .permissions(UpdateIncident.CONTRACT.permissions())
+          .manual("Look for what the runs of ${input.id} have left behind")
+          .build();
+
+  private ReportLeftovers() {}
+
+  public record Input(
+      @SameAs(UpdateIncident.Input.class) String id,
+      @Describe(
+              value =
+                  "The actions whose traces were looked for. For the others the incident goes by what its runs did.",
+              example = "[ kubernetes.cordon ]")
+          @Preset("[]")
+          @Bounds(max = "20")
+          List<String> actions,
+      @Describe(
+              value =
+                  "A line for each thing that is still there. It replaces what was found before.",
+              example = "[ Node n1 is cordoned ]")
+          @Preset("[]")
+          @Bounds(max = "50")
+          List<String> left) {
+    public Input {
+      actions = List.copyOf(actions);
+      left = List.copyOf(left);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package dev.tasuki.catalogue.incident;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Constant;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.Variant;
+import java.util.stream.Stream;
+
+/** {@code incident.update}: the commands of people that a run may give too. Each counts once. */
+public final class UpdateIncident {
+  public static final ActionContract<Input, Output> CONTRACT =
+      ActionContract.change("incident.update", Input.class, Output.class)
+          .summary("Gives an incident a command, such as a fact, news or a link.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .needsNoUndo("The log of an incident stays; it changes no system.")
+          .integration("Tasuki: its incidents")
+          .manual("tasuki incident ${input.op} ${input.id} ${input.subject} ${input.text}")
+          .variants(
+              "op",
+              Stream.of(
+                      "fact",
+                      "news",
+                      "severity",
+                      "phase",
+                      "call",
+                      "link",
+                      "attach",
+                      "join",
+                      "field",
+                      "aware",
+                      "todo-ticket",
+                      "close")
+                  .map(op -> Variant.when("op", op))
+                  .toList())
+          .build();
+
+  private UpdateIncident() {}
+
+  public record Input(
+      @Describe(value = "The command, as people type it.", example = "fact")
+          @Constant
+          @Bounds(max = "16")
+          String op,
+      @Describe(value = "The id of the incident.", example = "INC-2026-0142")
+          @Targets
+          @Bounds(min = "1", max = "100")
+          String id,
+      @Describe(
+              value =
+                  "The severity (a run only raises it), the phase, whom to call, the name of the link or field, the title of the evidence, the run to join, the trigger of outside duties, or the number of the todo. None for `fact`, `news` and `close`.",
+              example = "ticket")
+          @Preset("")
+          @Bounds(max = "300")
+          String subject,
+      @Describe(value = "The text, reason or address.", example = "3 of 4 nodes are NotReady")
+          @Preset("")
+          @Bounds(max = "2000")
+          String text) {}
+
+  public record Output(
+      @Describe(value = "Always true: a repeated attempt counts as the first.", example = "true")
+          boolean changed) {}
+}

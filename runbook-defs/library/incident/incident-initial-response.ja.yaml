@@ -1,0 +1,35 @@
+texts: ja
+title: インシデントの初動対応（最初の 15 分）
+summary: >-
+  クラスターを簡易点検し、サービスカタログから影響範囲を調べ、それに応じた重大度でインシデントを起票します。対応中のものがあれば合流します。
+  インシデントは誰かが応答するまで呼び出しを続け、最初に応答した人が指揮者になります。専用チャンネルも作られます。
+  続いて切り分け結果の記録、チケットの起票、第一報、候補のランブックによる診断を行います。システムは変更しません。
+  閲覧を制限する場合は、先にインシデントを起票し、その中でこのランブックを開始してください。
+symptoms.1: 原因不明の障害
+symptoms.2: 顧客からエラーの連絡
+symptoms.3: ランブックのない重大アラート
+parameters.summary: 何が起きているか（1 行）
+parameters.service: 疑わしいサービス（カタログ上の名前）
+parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier で判断し、tier もなければ most とみなす
+parameters.security: 攻撃の兆候がある（CSIRT も呼び出す）
+parameters.category: 点検する領域
+parameters.alertName: アラート名。人からの連絡なら空
+parameters.detected: 検知日時
+probes.title: 簡易点検
+around.title: 周辺の状況
+service.title: ${params.service} の影響範囲
+fitting.title: 候補のランブック
+fitting.evidence: 一次切り分け時点の候補ランブック
+finding.message: >-
+  利用者への影響: ${vars.impact}（${listed(vars.whom, "カタログに記載なし")}）。検出: ${listed(vars.seen, "なし")}。
+  点検できなかった項目: ${listed(steps.probes.unread, "なし")}。候補のランブック: ${listed(vars.next, "なし")}。
+  実行するとインシデントを起票して関係者を呼び出します。今回は誰も呼び出していません。
+open.title: インシデントの起票と呼び出し
+incident.title: インシデントの確認
+record.title: 切り分け結果の記録
+fact.title: 検出内容の記録
+news.title: 第一報
+ticket.title: チケットの起票
+link.title: チケットをカードに掲載
+diagnose.title: 候補のランブックによる診断
+opened.message: '以降の対応は ${steps.open.id}（${steps.incident.severity}）で行います。検出: ${listed(vars.seen, "なし")}。'

@@ -1,0 +1,139 @@
+runbook: incident-initial-response
+title: The first fifteen minutes of an incident
+category: incident
+owner: "@platform-sre"
+summary: >-
+  Probes the cluster, reads from the service catalogue whom the trouble hits, and opens an incident of the severity that
+  follows, or joins the open one. The incident calls people until one answers, who then commands, and gets its channel.
+  Then it records the findings, opens the ticket, gives the first news, and has the runbooks that fit diagnose. It changes
+  no system. For a restricted incident, open that first and start this runbook in it.
+symptoms: [something is down and the cause is unknown, customers report errors, critical alert without a runbook]
+target: cluster
+max-duration: 30m
+premise:                                  # checked before anybody is woken; if false, the run ends
+  - incident-alert-fires: { alertName: "${params.alertName}" }
+parameters:
+  summary: { type: string, max: 200, description: "What is wrong, in one line" }
+  service: { type: string, default: "", max: 100, description: "The service that is suspected, as the catalogue names it" }
+  impact: { type: string, default: unknown, choices: [none, some, most, unknown],
+            description: "How many users are hit. If unknown the service's tier decides, and without one it counts as most" }
+  security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is called too" }
+  category: { type: string, default: all, choices: [all, cluster, node, pod, network, storage, database], description: What to probe }
+  alertName: { type: string, default: "", max: 253, description: Name of the alert; empty for a report by a person }
+  detected: { type: timestamp, optional: true, description: When it was noticed }
+triggers:
+  - source: alertmanager
+    when: alert.severity == "critical" && alert.labels.service != "" && alert.cluster != ""
+    otherwise: true
+    target: ${alert.cluster}
+    with:
+      summary: '${alert.annotations.?summary.orValue(alert.name).size() <= 200 ? alert.annotations.?summary.orValue(alert.name) : alert.name}'
+      service: ${alert.labels.service}
+      impact: ${alert.?annotations.?tasuki_impact}
+      alertName: ${alert.name}
+      detected: ${alert.startsAt}
+    start: execute                        # wakes people only if the integration and the policy allow it
+
+preflight:
+  - parallel:
+      - { id: probes, title: Quick probes, run: incident-probes, with: { category: "${params.category}" } }
+      - { id: around, title: What else is going on, run: preflight }
+      - id: service
+        title: Whom does ${params.service} serve?
+        when: params.service != ""
+        action: service.describe
+        with: { name: "${params.service}" }
+        timeout: 1m
+        on-failure: continue
+  - id: fitting
+    title: Which runbooks fit?
+    action: runbook.match
+    with: { alerts: "${steps.around.alerts}", text: "${params.summary}", most: 3 }
+    evidence: The runbooks that fitted at the first triage
+    timeout: 1m
+    on-failure: continue                  # an installation may have no store for evidence
+
+decide:
+  - set:
+      tier: steps.service.tier.orValue("").replace("tier-", "")
+      hit: 'steps.service.usedBy.orValue([]) + steps.service.partners.orValue([]) + [steps.service.users.orValue("")].filter(u, u != "")'
+      found: steps.probes.findings + steps.around.awsIssues.map(i, "AWS " + i)
+      candidates: distinct(steps.service.runbooks.orValue([]) + steps.fitting.ids.orValue([]))
+  - set:
+      impact: 'params.impact != "unknown" || vars.tier == "" ? params.impact : vars.tier in ["0", "1"] ? "most" : "some"'
+      major: vars.tier in ["0", "1", "2"] && params.impact != "none" || steps.probes.wide    # SEV2 at least
+      seen: chunks(vars.found, [8])[?0].orValue([])
+      whom: chunks(vars.hit, [8])[?0].orValue([])
+      next: chunks(vars.candidates, [5])[?0].orValue([])
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Users hit: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen, "nothing")}.
+        Not probed: ${listed(steps.probes.unread, "nothing")}. Runbooks that fit: ${listed(vars.next, "none")}.
+        It would open an incident and call people; nobody was called.
+
+act:
+  - id: open
+    title: Open the incident, which calls people
+    lock: incident/${params.service}      # two alerts at once make one incident
+    action: incident.open
+    with:
+      title: ${params.summary}
+      service: ${params.service}
+      impact: ${vars.impact}
+      atLeast: '${vars.major ? "SEV2" : "SEV4"}'
+      why: 'impact: ${vars.impact}${vars.tier == "" ? "" : ", tier: " + vars.tier}'
+      security: ${params.security}
+      detected: ${params.detected}
+  - { id: incident, title: Read the incident, action: incident.get, with: { id: "${steps.open.id}" } }
+  - set: { ja: steps.incident.language == "ja", none: 'steps.incident.language == "ja" ? "なし" : "none"' }
+  - id: record
+    title: Record what was found
+    on-failure: continue                  # people have been called; what one system refuses must not hold up the rest
+    steps:
+      - id: fact
+        title: Note the findings
+        action: incident.update
+        with:
+          op: fact
+          id: ${steps.open.id}
+          text: >-
+            ${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.none)}.
+            ${vars.ja ? "点検できなかった項目" : "Not probed"}: ${listed(steps.probes.unread, vars.none)}.
+            ${vars.ja ? "候補のランブック" : "Runbooks that fit"}: ${listed(vars.next, vars.none)}.
+      - id: news
+        title: Give the first news
+        when: steps.open.changed          # an incident that was joined has its own
+        action: incident.update
+        with:
+          op: news
+          id: ${steps.open.id}
+          text: >-
+            ${params.summary}. ${vars.ja ? "影響の可能性" : "May be hit"}: ${listed(vars.whom, vars.ja ? "不明" : "not known")}.
+            ${vars.ja ? "原因を調査中です。" : "The cause is being looked for."}
+      - id: ticket
+        title: Open the ticket
+        when: steps.incident.project != "" && steps.incident.ticket == ""
+        action: ticket.create
+        with:
+          key: ${steps.open.id}
+          project: ${steps.incident.project}
+          title: "${steps.open.id}: ${steps.incident.title}"
+          body: ${vars.seen.join("\n")}
+          severity: ${steps.incident.severity.lowerAscii()}
+          labels: [incident]
+      - id: link
+        title: Put the ticket on the card
+        when: steps.ticket.url.hasValue()
+        action: incident.update
+        with: { op: link, id: "${steps.open.id}", subject: ticket, text: "${steps.ticket.url.orValue('')}" }
+      - id: diagnose
+        title: Have the runbooks that fit diagnose
+        run: incident-diagnoses
+        with: { incident: "${steps.open.id}", api: "${steps.probes.apiFails}", node: "${steps.probes.node}", pod: "${steps.probes.pod}" }
+  - id: opened
+    finish:
+      outcome: done
+      message: 'The response goes on in ${steps.open.id} (${steps.incident.severity}). Found: ${listed(vars.seen, "nothing")}.'

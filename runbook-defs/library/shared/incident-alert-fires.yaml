@@ -1,0 +1,15 @@
+guard: incident-alert-fires
+title: The alert still fires, or nobody can tell
+parameters:
+  alertName: { type: string, max: 253, description: Its name; without one the guard holds }
+steps:
+  - id: source
+    when: params.alertName != ""
+    action: alert.state
+    with: { matchers: { alertname: "${params.alertName}" } }
+    keep: { firing: result.firing }
+    timeout: 30s
+    on-failure: continue                  # in doubt people are called
+  - id: fires
+    assert: steps.source.firing.orValue(true)
+    message: The alert ${params.alertName} is over.

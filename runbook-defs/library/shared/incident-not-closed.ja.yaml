@@ -1,0 +1,3 @@
+texts: ja
+title: 実行が属するインシデントがまだクローズされていない
+open.message: ${run.incident} はクローズ済みです。

@@ -1,0 +1,35 @@
+block: incident-report-fields
+title: Ask for what only people know of the run's incident
+summary: A field that is filled in already keeps its text, unless a new one is given.
+parameters:
+  commander: { type: person, description: Who is asked }
+  missing: { type: list, of: string, description: The fields that the report lacks }
+  detected: { type: timestamp, description: When the trouble was noticed }
+  due: { type: timestamp, description: When the prevention is due }
+steps:
+  - id: facts
+    ask:
+      text: 'The report of ${run.incident} still lacks: ${params.missing.join(", ")}. Name what failed, and not who.'
+      who: ["${params.commander}"]
+      fields:
+        occurred: { type: timestamp, default: "${params.detected}", description: When the trouble began }
+        cause: { type: text, default: "", description: The cause and what contributed }
+        scope: { type: text, default: "", description: "Who and what was hit, and for how long" }
+        prevention: { type: text, default: "", description: "What is to prevent a repeat, one thing a line" }
+  - set:
+      given: >-
+        {"occurred": "occurred" in params.missing ? string(steps.facts.occurred) : "", "cause": steps.facts.cause, "scope": steps.facts.scope}
+  - id: fields
+    foreach: { in: 'sort(vars.given.filter(name, vars.given[name].trim() != ""))', as: name }
+    steps:
+      - id: field
+        title: Fill in ${name}
+        action: incident.update
+        with: { op: field, id: "${run.incident}", subject: "${name}", text: "${vars.given[name]}" }
+  - id: todos
+    foreach: { in: 'steps.facts.prevention.split("\n").map(line, line.trim()).filter(line, line != "")', as: what }
+    steps:
+      - id: todo
+        title: Add the todo
+        action: incident.todo
+        with: { id: "${run.incident}", what: "${what}", owner: "${steps.facts.by}", due: "${params.due}" }

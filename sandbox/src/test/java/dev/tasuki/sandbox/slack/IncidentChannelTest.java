@@ -1,0 +1,179 @@
+package dev.tasuki.sandbox.slack;
+
+import static dev.tasuki.sandbox.slack.SlackFixture.ALICE;
+import static dev.tasuki.sandbox.slack.SlackFixture.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.attempt.Announcement;
+import dev.tasuki.attempt.IncidentCard;
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentPosted;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.incidentmessage.IncidentButtons;
+import dev.tasuki.people.Addressees;
+import dev.tasuki.record.Occasion;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.slack.IncidentChannel;
+import dev.tasuki.slack.IncidentPosts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class IncidentChannelTest {
+  private static final String GROUP = "@sre-oncall";
+
+  @AutoClose private final SlackFixture fixture;
+  private final RecordingIncidents incident;
+  private final SlackStandIn slack;
+  private final Addressees people;
+  private SortedMap<String, String> messages = new TreeMap<>();
+
+  IncidentChannelTest() throws IOException {
+    fixture = new SlackFixture(Duration.ofMinutes(1));
+    incident = fixture.incidents;
+    slack = fixture.slack;
+    people = new Addressees(fixture.configuration.people(), Locale.ENGLISH, fixture.clock);
+  }
+
+  private String card() {
+    IncidentPosted posted =
+        new IncidentChannel(fixture.api, people, fixture.configuration)
+            .run(new IncidentCard(incident.view(), messages));
+    messages = posted.messages();
+    incident.channel = posted.channel();
+    return posted.channel();
+  }
+
+  private IncidentTold call(String key, String... to) {
+    IncidentNotice notice =
+        new IncidentNotice(
+            key,
+            IncidentNotice.Kind.CALL,
+            List.of(to),
+            CallWay.SLACK,
+            "call-1",
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            fixture.clock.instant());
+    return new IncidentPosts(fixture.api, people, fixture.configuration)
+        .post(new IncidentDelivery(incident.view(), notice, messages));
+  }
+
+  private void announce(String of, Optional<String> restrictedTo) {
+    RunView run = Views.asking(fixture.clock.instant(), "Drain it?", 1);
+    Occasion occasion =
+        new Occasion(of, false, restrictedTo, Optional.of("SEV2").filter(_ -> !of.isEmpty()));
+    fixture.announcer.run(
+        new Announcement(run, Views.REFERENCE, new TreeMap<>()).on(Optional.of(occasion)));
+  }
+
+  @Test
+  void whereverItIsCutOffThereIsOneChannelWithOnePinnedCard() {
+    for (String method :
+        List.of("chat.postMessage", "pins.add", "conversations.setTopic", "conversations.invite")) {
+      slack.throttle(method, 1, 7);
+      assertThatThrownBy(this::card).hasMessageContaining("before " + method);
+    }
+    String channel = card();
+    assertThat(slack.channels(BOB).values()).containsExactly("ops", "inc-2026-0142");
+    assertThat(slack.pinned(channel)).hasSize(1).isEqualTo(slack.messages(channel));
+    assertThat(slack.members(channel)).contains(ALICE, BOB);
+    assertThat(slack.messages()).singleElement().asString().contains("<#" + channel + ">");
+
+    int calls = slack.calls().size();
+    card();
+    assertThat(slack.calls()).as("nothing has changed").hasSize(calls);
+
+    slack.delete(slack.pinned(channel).getFirst().ts());
+    incident.title = "Search fails";
+    card();
+    assertThat(slack.pinned(channel)).singleElement().asString().contains("Search fails");
+  }
+
+  @Test
+  void theLongestAndMostMarkedCardIsTakenAndCallsNobody() {
+    incident.title = "<!channel> *障害* " + "&".repeat(280);
+    IncidentRun run = IncidentRun.of(Views.asking(fixture.clock.instant(), incident.title, 1));
+    incident.runs = Collections.nCopies(200, run);
+    ChannelMessage card = slack.pinned(card()).getFirst();
+    assertThat(card.text()).doesNotContain("<!channel>");
+    assertThat(card.blocks().toString())
+        .contains(RunButtons.DETAILS, IncidentButtons.of("acknowledge"));
+  }
+
+  @Test
+  void aNoticeIsPostedOnceAndGoesToTheUsualChannelOnceItsOwnIsArchived() {
+    String channel = card();
+    call("one", GROUP);
+    assertThat(call("one", GROUP).reached()).containsExactly("alice");
+    assertThat(slack.messages(channel)).hasSize(2).last().asString().contains("<@" + ALICE + ">");
+    slack.faults().archive(channel);
+    call("two", "bob");
+    assertThat(slack.messages()).last().asString().contains("<@" + BOB + ">");
+    incident.title = "Search fails";
+    slack.faults().refuse("conversations.create", 1, "restricted_action");
+    assertThat(card()).isEqualTo(SlackFixture.CHANNEL);
+  }
+
+  @Test
+  void anAppWithoutTheNewScopesShowsTheCardInTheUsualChannel() {
+    slack.takeScope("channels:manage");
+    slack.takeScope("pins:write");
+    assertThat(card()).isEqualTo(SlackFixture.CHANNEL);
+    assertThat(slack.messages()).singleElement().asString().contains("Checkout fails");
+  }
+
+  @Test
+  void aRestrictedIncidentAndItsRunsStayInAPrivateChannelThatTheAppHasMade() {
+    incident.restrictedTo = GROUP;
+    String prepared = slack.addChannel("inc-2026-0142", true, BOB);
+    assertThatThrownBy(() -> call("early", GROUP)).hasMessageContaining("no channel");
+    assertThatThrownBy(() -> announce(RecordingIncidents.ID, Optional.of(GROUP)))
+        .hasMessageContaining("no channel");
+    String channel = card();
+    assertThat(call("one", "bob").missed()).hasSize(1);
+    announce(RecordingIncidents.ID, Optional.of(GROUP));
+    assertThat(slack.messages(channel).toString()).contains("Drain it?");
+    assertThat(slack.channels(ALICE)).containsKey(channel);
+    assertThat(slack.channels(BOB)).doesNotContainKey(channel);
+
+    slack.faults().archive(channel);
+    assertThat(call("two", GROUP).missed()).singleElement().asString().contains("is_archived");
+    assertThat(slack.messages(prepared)).isEmpty();
+    assertThat(slack.messages()).isEmpty();
+  }
+
+  @Test
+  void withoutAPrivateChannelNothingRestrictedIsInSlack() {
+    incident.restrictedTo = GROUP;
+    slack.takeScope("groups:write");
+    assertThat(card()).isEmpty();
+    assertThat(call("one", GROUP).missed()).containsExactly("the incident has no channel in Slack");
+    announce("", Optional.of(GROUP));
+    assertThat(slack.count("chat.postMessage")).isZero();
+  }
+
+  @Test
+  void aRunAsksInTheChannelOfItsIncidentUnlessItIsHiddenFromIt() {
+    String channel = card();
+    announce(RecordingIncidents.ID, Optional.of("@organisers"));
+    assertThat(slack.messages(channel)).hasSize(1);
+    announce(RecordingIncidents.ID, Optional.empty());
+    assertThat(slack.messages(channel).toString()).contains("Drain it?");
+    assertThat(slack.messages().toString()).doesNotContain("Drain it?");
+  }
+}

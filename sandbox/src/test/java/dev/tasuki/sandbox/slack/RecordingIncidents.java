@@ -1,0 +1,133 @@
+package dev.tasuki.sandbox.slack;
+
+import dev.tasuki.attempt.IncidentAccess;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentIds;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.rule.IncidentRules;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.starter.slack.dialog.IncidentService;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** One incident that stands as a test says, and records what it is told. */
+final class RecordingIncidents implements IncidentService, IncidentAccess {
+  static final String ID = "INC-2026-0142";
+
+  final List<IncidentCommand> told = new CopyOnWriteArrayList<>();
+  final List<IncidentOpening> opened = new CopyOnWriteArrayList<>();
+  private final Instant at = Instant.now();
+  volatile String title = "Checkout fails";
+  volatile String restrictedTo = "";
+  volatile String channel = "";
+  volatile List<IncidentRun> runs = List.of();
+
+  /** With one of each thing that a command can be about. */
+  IncidentView view() {
+    IncidentSeverity severity = IncidentSeverity.SEV2;
+    IncidentRules rules = IncidentRules.DEFAULT;
+    return new IncidentView(
+        ID,
+        new IncidentOpening(
+            title,
+            "shop",
+            List.of("prod-a"),
+            severity,
+            "",
+            false,
+            restrictedTo,
+            false,
+            Optional.empty()),
+        "alice",
+        at,
+        severity,
+        at,
+        rules.of(severity),
+        IncidentPhase.INVESTIGATING,
+        at,
+        Optional.empty(),
+        "",
+        Optional.empty(),
+        List.of(new IncidentView.OpenCall("call-1", List.of("bob"), at, 1, at)),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        channel,
+        new TreeMap<>(),
+        runs,
+        new TreeMap<>(),
+        List.of(new IncidentView.Prevention(1, title, "bob", at, "", at, Optional.empty())),
+        List.of(
+            new IncidentView.DutyClock(
+                rules.dutiesOf("card-data").getFirst(), at, at, Optional.empty(), false)),
+        List.of(new IncidentView.Obstacle("D1", IncidentView.Cause.DEBT, Views.RUN, title)),
+        Optional.empty(),
+        Optional.empty(),
+        7,
+        List.of());
+  }
+
+  @Override
+  public IncidentView open(Person person, IncidentOpening opening, String clickId) {
+    opened.add(opening);
+    return view();
+  }
+
+  @Override
+  public String open(RunReference run, IncidentOpening opening, String key) {
+    throw new AssertionError("Slack opens nothing for a run");
+  }
+
+  @Override
+  public Answer order(Person person, String incident, IncidentCommand command, String clickId) {
+    told.add(command);
+    return new Answer(true, "Recorded " + told.size() + ".");
+  }
+
+  @Override
+  public Answer order(RunReference run, String incident, IncidentCommand command, String key) {
+    throw new AssertionError("Slack commands nothing for a run");
+  }
+
+  @Override
+  public IncidentView view(Person person, String incident) {
+    if (!List.of(ID, "142").contains(incident)) {
+      throw IncidentIds.unknown(incident);
+    }
+    return view();
+  }
+
+  @Override
+  public IncidentView view(RunReference run, String incident) {
+    return view();
+  }
+
+  @Override
+  public List<IncidentView> list(Person person) {
+    return List.of(view());
+  }
+
+  @Override
+  public Optional<String> inChannel(Person person, String asked) {
+    return Optional.of(ID).filter(_ -> asked.equals(channel));
+  }
+
+  @Override
+  public Optional<String> openFor(RunReference run, String target, String service) {
+    return Optional.of(ID);
+  }
+
+  @Override
+  public String channel(String incident) {
+    return channel;
+  }
+}

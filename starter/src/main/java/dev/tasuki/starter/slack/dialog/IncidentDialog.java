@@ -1,0 +1,229 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.blockkit.Block;
+import dev.tasuki.blockkit.SlackText;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.text.IncidentSummary;
+import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incidentmessage.IncidentButtons;
+import dev.tasuki.incidentmessage.IncidentMessages;
+import dev.tasuki.problem.NearestName;
+import dev.tasuki.starter.slack.dialog.IncidentCommands.Form;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The words and buttons of incidents. A typed line that has all that its command needs is carried
+ * out; any other opens the window. In the channel of an incident its id is left out.
+ */
+record IncidentDialog(
+    IncidentService service, TasukiConfiguration configuration, InstantSource clock) {
+  private static final Pattern ID = Pattern.compile("(?i)INC-[0-9]{4}-[0-9]+");
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}");
+  private static final int MOST_LISTED = 20;
+
+  /** What it shows has to be read before it is done. */
+  private static final String SIGN = "sign";
+
+  /** The first word, and the rest if there is any. */
+  static String[] firstWord(String line) {
+    return line.strip().split("[\\s\\p{Z}]+", 2);
+  }
+
+  /** Texts of people are not taken apart like the options of a run. */
+  SlackReply typed(PersonRequest asked, String line) {
+    String[] parts = firstWord(line);
+    String word = TypedCommand.narrow(parts[0]).toLowerCase(Locale.ROOT);
+    String rest = parts.length > 1 ? parts[1] : "";
+    return switch (word) {
+      case "" -> here(asked).map(id -> show(asked, id)).orElseGet(() -> list(asked));
+      case "help" -> SlackReply.Said.of(asked.text("incident.help"));
+      case "list" -> list(asked);
+      case "open" -> new OpeningDialog(service, configuration).ask(asked, rest);
+      case "show" -> show(asked, about(asked, rest, false).id());
+      case "summary" -> summary(asked, about(asked, rest, false).id());
+      default -> command(asked, form(word), rest);
+    };
+  }
+
+  /** The incident whose own channel the person is in. */
+  Optional<String> here(PersonRequest asked) {
+    String channel = asked.request().channel();
+    boolean usual =
+        configuration.slack().stream()
+            .anyMatch(slack -> slack.routing().all(slack.channel()).contains(channel));
+    return usual || channel.isEmpty()
+        ? Optional.empty()
+        : service.inChannel(asked.person(), channel);
+  }
+
+  private record About(String id, String rest) {}
+
+  /** A number is an id, unless in an incident's channel it may be the value of a field. */
+  private About about(PersonRequest asked, String line, boolean hasFields) {
+    String[] parts = firstWord(line);
+    String first = TypedCommand.narrow(parts[0]);
+    About named = new About(first.toUpperCase(Locale.ROOT), parts.length > 1 ? parts[1] : "");
+    boolean number = NUMBER.matcher(first).matches();
+    if (ID.matcher(first).matches() || (number && !hasFields)) {
+      return named;
+    }
+    return here(asked)
+        .map(id -> new About(id, line.strip()))
+        .or(() -> Optional.of(named).filter(_ -> number))
+        .orElseThrow(() -> Declined.usage("incident.which"));
+  }
+
+  private static Form form(String word) {
+    return IncidentCommands.ALL.stream()
+        .filter(form -> form.word().equals(word))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Declined.usage(
+                    "typed.verb",
+                    "incident " + word,
+                    "incident "
+                        + NearestName.of(
+                                word, IncidentCommands.ALL.stream().map(Form::word).toList())
+                            .orElse("help")));
+  }
+
+  private SlackReply command(PersonRequest asked, Form form, String line) {
+    About about = about(asked, line, !form.fields().isEmpty());
+    IncidentForm fields = fields(asked, form, about.id());
+    Map<String, String> values = fields.typed(about.rest());
+    return fields.complete(values) && !form.word().equals(SIGN)
+        ? order(fields, values, fields.scene().view().revision())
+        : window(fields, values);
+  }
+
+  SlackReply clicked(PersonRequest asked, Form form) {
+    IncidentForm fields = fields(asked, form, asked.request().value());
+    return form.fields().isEmpty() && !form.word().equals(SIGN)
+        ? order(fields, Map.of(), 0)
+        : window(fields, Map.of());
+  }
+
+  /** The window carries {@code ID REVISION}. */
+  SlackReply sent(PersonRequest asked, Form form) {
+    String[] note = firstWord(asked.request().note());
+    if (note.length < 2 || !NUMBER.matcher(note[1]).matches()) {
+      throw Declined.usage("not-ours");
+    }
+    IncidentForm fields = fields(asked, form, note[0]);
+    Map<String, String> values = fields.sent();
+    if (!fields.complete(values)) {
+      throw Declined.usage("incident.empty");
+    }
+    return order(fields, values, Integer.parseInt(note[1]));
+  }
+
+  private IncidentForm fields(PersonRequest asked, Form form, String id) {
+    return new IncidentForm(
+        form, new IncidentCommands.Scene(service.view(asked.person(), id), configuration, asked));
+  }
+
+  private SlackReply order(IncidentForm fields, Map<String, String> values, int revision) {
+    PersonRequest asked = fields.scene().asked();
+    IncidentCommand command =
+        fields.form().command().apply(new IncidentValues(values, revision, configuration.zone()));
+    return asked.said(
+        service.order(
+            asked.person(), fields.scene().view().id(), command, asked.request().clickId()));
+  }
+
+  private SlackReply window(IncidentForm fields, Map<String, String> values) {
+    PersonRequest asked = fields.scene().asked();
+    IncidentView view = fields.scene().view();
+    String word = fields.form().word();
+    IncidentMessages messages = messages(asked);
+    List<Block> blocks = new ArrayList<>();
+    if (List.of("take", "close", SIGN).contains(word)) {
+      blocks.addAll(
+          messages.blocks(
+              IncidentText.of(view, clock.instant(), asked.language(), configuration.zone()),
+              List.of()));
+    } else {
+      blocks.add(Block.Context.of(SlackText.line(messages.topic(view), 300)));
+    }
+    if (word.equals(SIGN)) {
+      view.fields()
+          .forEach(
+              (name, text) ->
+                  blocks.add(
+                      Block.Section.of(
+                          "*"
+                              + asked.text("incident.report." + name)
+                              + "*\n"
+                              + SlackText.lines(text, 2_500))));
+      blocks.add(
+          Block.Section.of(
+              asked.text(
+                  "incident.sign", SlackText.code("tasuki incident report " + view.id(), 200))));
+    }
+    blocks.add(Block.Header.of(messages.label(word).replace("…", "")));
+    blocks.addAll(fields.inputs(values));
+    return asked.form(
+        "incident", IncidentButtons.of(word), view.id() + " " + view.revision(), blocks);
+  }
+
+  SlackReply show(PersonRequest asked, String id) {
+    return asked.window(
+        "incident", messages(asked).blocks(service.view(asked.person(), id), clock.instant()));
+  }
+
+  SlackReply summary(PersonRequest asked, String id) {
+    IncidentView view = service.view(asked.person(), id);
+    return asked.window(
+        "incident",
+        messages(asked)
+            .blocks(
+                IncidentSummary.of(view, clock.instant(), asked.language(), configuration.zone()),
+                List.of()));
+  }
+
+  /** A button for every command. */
+  SlackReply more(PersonRequest asked) {
+    IncidentView view = service.view(asked.person(), asked.request().value());
+    IncidentMessages messages = messages(asked);
+    return asked.window(
+        "incident",
+        List.of(
+            Block.Context.of(SlackText.line(messages.topic(view), 300)),
+            new Block.Actions(
+                "commands",
+                IncidentCommands.ALL.stream()
+                    .map(form -> messages.button(view, form.word()))
+                    .toList())));
+  }
+
+  private SlackReply list(PersonRequest asked) {
+    IncidentMessages messages = messages(asked);
+    List<IncidentView> open = service.list(asked.person());
+    List<Block> blocks =
+        new ArrayList<>(
+            List.of(
+                Block.Section.of(asked.text("incident.listed", Integer.toString(open.size())))));
+    for (IncidentView view : open.stream().limit(MOST_LISTED).toList()) {
+      String headline =
+          IncidentText.of(view, clock.instant(), asked.language(), configuration.zone()).headline();
+      blocks.add(Block.Row.of(SlackText.line(headline, 300), messages.button(view, "show")));
+    }
+    blocks.add(
+        new Block.Actions(
+            "open", List.of(Block.Button.of(messages.label("open"), OpeningDialog.FORM, "open"))));
+    return asked.window("incident", blocks);
+  }
+
+  private IncidentMessages messages(PersonRequest asked) {
+    return new IncidentMessages(asked.language(), configuration.zone());
+  }
+}

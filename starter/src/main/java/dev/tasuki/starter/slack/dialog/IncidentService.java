@@ -1,0 +1,29 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentOpening;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What people in Slack can do to incidents, by the same rules as everywhere. Each method throws a
+ * {@link dev.tasuki.problem.RunbookException} whose message is for that person.
+ */
+public interface IncidentService {
+  /** The same {@code clickId} of the same person is the same incident. */
+  IncidentView open(Person person, IncidentOpening opening, String clickId);
+
+  Answer order(Person person, String incident, IncidentCommand command, String clickId);
+
+  /** One incident, by its id or its number. */
+  IncidentView view(Person person, String incident);
+
+  /** The open ones, newest first. */
+  List<IncidentView> list(Person person);
+
+  /** The incident whose channel this is. */
+  Optional<String> inChannel(Person person, String channel);
+}
