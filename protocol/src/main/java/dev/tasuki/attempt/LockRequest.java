@@ -1,5 +1,6 @@
 package dev.tasuki.attempt;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param settle how long a change that the run has sent may still come through once the run is gone
  * @param under the runs that wait for this one, the nearest first: while one of them has the lock,
  *     this run has it too
+ * @param restricted whether other runs may not know which run this is
  */
 public record LockRequest(
     String key,
@@ -22,8 +24,20 @@ public record LockRequest(
     boolean release,
     Instant asked,
     Duration settle,
-    List<RunReference> under) {
+    List<RunReference> under,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restricted) {
   public LockRequest {
     under = List.copyOf(under);
+  }
+
+  /** Of a run that anybody may know of. */
+  public LockRequest(
+      String key,
+      RunReference run,
+      boolean release,
+      Instant asked,
+      Duration settle,
+      List<RunReference> under) {
+    this(key, run, release, asked, settle, under, false);
   }
 }

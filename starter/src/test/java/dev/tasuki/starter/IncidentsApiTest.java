@@ -12,6 +12,7 @@ import dev.tasuki.workflow.RunMemo;
 import dev.tasuki.workflow.RunTags;
 import java.net.http.HttpResponse;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,15 +26,27 @@ final class IncidentsApiTest {
   @BeforeAll
   static void start() {
     starter = StarterFixture.withWorker();
+    // The first task of each workflow loads its classes, which no test is to wait for.
+    String first = id(open(ALICE, ""));
+    String run = run(first);
+    var _ = click("/api/v1/runs/" + run + "/commands", ALICE, "'wayOn':'abort','reason':'warm'");
+    var _ = say(ALICE, first, "{'type':'close','reason':'warm'}");
   }
 
   private static HttpResponse<String> open(String token, String fields) {
-    return starter.post(
-        INCIDENTS,
-        token,
-        "{'opening':{'title':'Checkout fails','severity':'2'%s}}"
-            .formatted(fields)
-            .replace('\'', '"'));
+    return click(
+        INCIDENTS, token, "'opening':{'title':'Checkout fails','severity':'2'" + fields + "}");
+  }
+
+  /** As a caller does: the same click again while a busy worker has not confirmed it. */
+  private static HttpResponse<String> click(String path, String token, String fields) {
+    String body = "{%s,'clickId':'%s'}".formatted(fields, UUID.randomUUID()).replace('\'', '"');
+    HttpResponse<String> answer;
+    int sent = 0;
+    do {
+      answer = starter.post(path, token, body);
+    } while (answer.statusCode() == 503 && ++sent < 10);
+    return answer;
   }
 
   private static String id(HttpResponse<String> response) {
@@ -42,10 +55,7 @@ final class IncidentsApiTest {
   }
 
   private static HttpResponse<String> say(String token, String id, String command) {
-    return starter.post(
-        INCIDENTS + "/" + id + "/commands",
-        token,
-        ("{'command':" + command + "}").replace('\'', '"'));
+    return click(INCIDENTS + "/" + id + "/commands", token, "'command':" + command);
   }
 
   private static String run(String incident) {

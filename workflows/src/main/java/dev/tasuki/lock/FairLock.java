@@ -223,7 +223,7 @@ public final class FairLock implements LockWorkflow {
 
   /** Whether the run is there to hear it. */
   private boolean tell(LockClaim claim, LockNews.Word word, int place) {
-    Optional<String> other = holder.filter(h -> !h.is(claim.run())).map(h -> h.run().workflowId());
+    Optional<String> other = holder.filter(h -> !h.is(claim.run())).map(LockClaim::shownId);
     try {
       Workflow.newUntypedExternalWorkflowStub(claim.run().workflowId())
           .signal(

@@ -1,5 +1,6 @@
 package dev.tasuki.lock;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.RunReference;
 import java.time.Duration;
@@ -15,13 +16,29 @@ import java.util.List;
  * @param under as in {@link LockRequest#under}
  */
 public record LockClaim(
-    RunReference run, Instant asked, Instant since, Duration settle, List<RunReference> under) {
+    RunReference run,
+    Instant asked,
+    Instant since,
+    Duration settle,
+    List<RunReference> under,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restricted) {
   public LockClaim {
     under = List.copyOf(under);
   }
 
+  /** Its id, as other runs are told it. */
+  public String shownId() {
+    return restricted ? "-" : run.workflowId();
+  }
+
   static LockClaim of(LockRequest request, Instant now) {
-    return new LockClaim(request.run(), request.asked(), now, request.settle(), request.under());
+    return new LockClaim(
+        request.run(),
+        request.asked(),
+        now,
+        request.settle(),
+        request.under(),
+        request.restricted());
   }
 
   boolean is(RunReference other) {
@@ -29,11 +46,12 @@ public record LockClaim(
   }
 
   LockClaim now(Instant now) {
-    return new LockClaim(run, asked, now, settle, under);
+    return new LockClaim(run, asked, now, settle, under, restricted);
   }
 
   /** The same place, for a later request of the same run. */
   LockClaim renewed(LockRequest request) {
-    return new LockClaim(run, request.asked(), since, request.settle(), request.under());
+    return new LockClaim(
+        run, request.asked(), since, request.settle(), request.under(), request.restricted());
   }
 }

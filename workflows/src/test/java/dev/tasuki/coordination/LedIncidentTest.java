@@ -84,6 +84,8 @@ final class LedIncidentTest {
   }
 
   private Answer say(String id, Person person, IncidentCommand command) {
+    // Time is skipped only when all is quiet; the test server loses an update at a continue-as-new.
+    temporal.sleep(Duration.ofSeconds(1));
     clicks++;
     return incidents.order(
         KEYS.signer()
@@ -102,8 +104,12 @@ final class LedIncidentTest {
     say(id, TARO, new IncidentCommand.Acknowledge());
     say(id, TARO, new IncidentCommand.SetPhase(IncidentPhase.RESOLVED, ""));
     say(id, HANAKO, new IncidentCommand.Aware("eu-personal-data", Optional.empty(), ""));
-    Instant opened = incidents.view(id).opened();
-    say(id, HANAKO, new IncidentCommand.Todo("Alert on the pool", "hanako", opened, ""));
+
+    say(
+        id,
+        HANAKO,
+        new IncidentCommand.Todo(
+            "Alert on the pool", "hanako", Instant.parse("2027-01-01T00:00:00Z"), ""));
     assertThatThrownBy(() -> say(id, TARO, new IncidentCommand.Close("")))
         .rootCause()
         .hasMessageContaining("TSK352")

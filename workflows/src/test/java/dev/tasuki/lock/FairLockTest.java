@@ -131,6 +131,15 @@ final class FairLockTest {
   }
 
   @Test
+  void whoWaitsForARestrictedRunIsNotToldWhichOneItIs() {
+    RunReference a = run("a");
+    RunReference b = run("b");
+    send(new LockRequest(KEY, a, false, ASKED, SETTLE, List.of(), true));
+    ask(b);
+    assertThat(heard(b, 1)).containsExactly("QUEUED 1 of -");
+  }
+
+  @Test
   void itsMemoSaysHowManyWaitAndSinceWhenItIsHeldOnceSomebodyHadToWait() {
     RunReference a = run("a");
     ask(a);
@@ -292,7 +301,7 @@ final class FairLockTest {
   }
 
   private LockClaim claim(RunReference run) {
-    return new LockClaim(run, ASKED, ASKED, SETTLE, List.of());
+    return new LockClaim(run, ASKED, ASKED, SETTLE, List.of(), false);
   }
 
   @Test

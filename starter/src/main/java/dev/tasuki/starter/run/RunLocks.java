@@ -196,7 +196,7 @@ public final class RunLocks {
       for (LockClaim claim : state.queue()) {
         place++;
         if (claim.run().firstRunId().equals(view.firstRunId())) {
-          Optional<String> holder = state.holder().map(h -> h.run().workflowId());
+          Optional<String> holder = state.holder().map(LockClaim::shownId);
           return new RunView.Lock(
               lock.key(), false, lock.owner(), lock.since(), holder.or(lock::holder), place);
         }

@@ -20,6 +20,7 @@ import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.record.TakeRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,14 @@ public final class Locks {
         owner,
         ServiceCall.LOCK,
         key,
-        new LockRequest(key, run.reference, false, lock.asked, settle(), run.lineage.under()),
+        new LockRequest(
+            key,
+            run.reference,
+            false,
+            lock.asked,
+            settle(),
+            run.lineage.under(),
+            run.start.body().occasion().flatMap(Occasion::restrictedTo).isPresent()),
         "asks for the lock " + key);
     run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
   }
