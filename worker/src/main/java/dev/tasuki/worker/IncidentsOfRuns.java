@@ -26,10 +26,14 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What hands say to incidents, through Temporal. */
 public final class IncidentsOfRuns implements IncidentAccess {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static final Pattern REFUSAL = Pattern.compile("(TSK[0-9]{3}): (.*)", Pattern.DOTALL);
 
   private final IncidentClient incidents;
   private final IncidentNames names;
@@ -133,10 +137,12 @@ public final class IncidentsOfRuns implements IncidentAccess {
         return ours;
       }
       if (at instanceof ApplicationFailure refused) {
-        Optional<RunbookError> code = RunbookError.byId(refused.getType());
+        // Only the message of a validator's failure arrives as it was.
+        Matcher said = REFUSAL.matcher(refused.getOriginalMessage());
+        Optional<RunbookError> code =
+            said.matches() ? RunbookError.byId(said.group(1)) : Optional.empty();
         if (code.isPresent()) {
-          return new RunbookException(
-              code.get(), refused.getOriginalMessage().replaceFirst("^TSK[0-9]+: ", ""));
+          return new RunbookException(code.get(), said.group(2));
         }
       }
     }

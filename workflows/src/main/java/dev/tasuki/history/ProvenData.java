@@ -6,6 +6,7 @@ import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
+import io.temporal.internal.worker.WorkflowExecutionException;
 import io.temporal.payload.context.ActivitySerializationContext;
 import io.temporal.payload.context.SerializationContext;
 import io.temporal.payload.context.WorkflowSerializationContext;
@@ -93,7 +94,10 @@ class ProvenData implements DataConverter {
 
   @Override
   public Failure exceptionToFailure(Throwable thrown) {
-    return proofs.failure(thrown, workflow, _ -> "", "");
+    // A validator's refusal comes converted already; its message would be "Encoded failure".
+    return thrown instanceof WorkflowExecutionException converted
+        ? converted.getFailure()
+        : proofs.failure(thrown, workflow, _ -> "", "");
   }
 
   @Override

@@ -29,6 +29,7 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.workflow.Histories;
 import dev.tasuki.workflow.InProcessTemporal;
 import dev.tasuki.workflow.TaskQueues;
 import io.temporal.activity.Activity;
@@ -38,6 +39,7 @@ import io.temporal.failure.ApplicationFailure;
 import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -137,9 +139,35 @@ final class LedIncidentTest {
       worker.replayWorkflowExecution(
           temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id), execution));
     }
+    Optional.ofNullable(System.getProperty("tasuki.incident-histories"))
+        .map(folder -> new Histories(Path.of(folder)))
+        .ifPresent(
+            kept -> {
+              kept.write(
+                  "opening",
+                  temporal
+                      .getWorkflowClient()
+                      .fetchHistory(IncidentWorkflow.idOf(id), all.getFirst()));
+              kept.write(
+                  "prevention",
+                  temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id)));
+              kept.write(
+                  "register", temporal.getWorkflowClient().fetchHistory(IncidentRegister.ID));
+            });
     temporal.sleep(IncidentMachine.KEPT);
     assertThat(incidents.describe(IncidentWorkflow.idOf(id)).filter(IncidentClient::isOpen))
         .isEmpty();
+  }
+
+  /** Breaks if calls, reminders or timers change under incidents that are open. */
+  @Test
+  void historiesOfAnEarlierBuildReplay() throws Exception {
+    Histories kept =
+        new Histories(
+            Path.of(System.getProperty("basedir", "."), "src/test/resources/incident-histories"));
+    for (String name : List.of("opening", "prevention", "register")) {
+      worker.replayWorkflowExecution(kept.read(name));
+    }
   }
 
   @Test

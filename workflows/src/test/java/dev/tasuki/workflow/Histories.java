@@ -18,7 +18,7 @@ import java.util.zip.GZIPOutputStream;
  * Histories in a folder, packed, one file for each execution: the workflow's id in the first line,
  * then the history as Temporal's own JSON.
  */
-record Histories(Path folder) {
+public record Histories(Path folder) {
   private static final String END = ".json.gz";
 
   /** The names of what is there, in order. */
@@ -35,7 +35,7 @@ record Histories(Path folder) {
     }
   }
 
-  WorkflowExecutionHistory read(String name) {
+  public WorkflowExecutionHistory read(String name) {
     try (InputStream packed = Files.newInputStream(folder.resolve(name + END));
         InputStream text = new GZIPInputStream(packed)) {
       String[] parts = new String(text.readAllBytes(), UTF_8).split("\n", 2);
@@ -45,7 +45,7 @@ record Histories(Path folder) {
     }
   }
 
-  void write(String name, WorkflowExecutionHistory history) {
+  public void write(String name, WorkflowExecutionHistory history) {
     try {
       Files.createDirectories(folder);
       try (OutputStream packed = Files.newOutputStream(folder.resolve(name + END));

@@ -12,8 +12,10 @@ import dev.tasuki.interpreter.Copy;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
 import dev.tasuki.signature.HistoryKey;
 import dev.tasuki.signature.HistoryKeys;
 import dev.tasuki.switches.SwitchesWorkflow;
@@ -115,6 +117,19 @@ final class ProvenRunsTest extends OnTestServer {
     assertThat(refused).containsExactly("value String", "signal switchLifted");
     Optional.ofNullable(System.getProperty("tasuki.proven-histories"))
         .ifPresent(folder -> new Histories(Path.of(folder)).write("format-1", history()));
+  }
+
+  @Test
+  void aRefusalReachesItsCallerInWordsThoughHistoriesAreEncrypted() {
+    WorkflowStub run = start(GATED, ID, false);
+    RunView asking = await(run, view -> !view.questions().isEmpty());
+    assertThatThrownBy(() -> send(run, Signed.unsigned(approval(asking, "click")), "click"))
+        .cause()
+        .isInstanceOfSatisfying(
+            ApplicationFailure.class,
+            why ->
+                assertThat(why.getOriginalMessage())
+                    .startsWith(RunbookError.SIGNATURE_REFUSED.id() + ": "));
   }
 
   /** Breaks if the format changes, or how calls are counted. */

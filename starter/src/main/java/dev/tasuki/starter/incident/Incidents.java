@@ -94,9 +94,7 @@ public final class Incidents {
                 .formatted(opening.restrictedTo()));
       }
       Signed<IncidentOrigin> signed = signer.sign(origin);
-      record(
-          IncidentEntries.sent(
-              signed, person, origin.at(), "open · " + opening.title(), restricted, keys));
+      record(IncidentEntries.sent(signed, person, origin.at(), opening.title(), restricted, keys));
       return viewers.shown(person, temporal.view(temporal.open(signed)));
     } catch (RunbookException e) {
       refused(person, "", restricted, e);

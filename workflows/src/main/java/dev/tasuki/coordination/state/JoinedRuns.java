@@ -4,6 +4,7 @@ import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.text.Bookkeeping;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
 import java.time.Instant;
@@ -127,10 +128,10 @@ final class JoinedRuns {
   }
 
   private void changed(IncidentRun run, RunView.Change change, Optional<RunView.Change> before) {
-    // What a run says to an incident stands in the log already.
+
     if (change.certain()
         && before.filter(RunView.Change::certain).isEmpty()
-        && !change.action().startsWith("incident.")) {
+        && !Bookkeeping.is(change.action())) {
       incident.log(Kind.RUN_CHANGED, "", run.id(), change.what());
     }
     if (before.filter(it -> it.undo() == change.undo()).isEmpty()) {

@@ -6,6 +6,7 @@ import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentView.Cause;
 import dev.tasuki.incident.IncidentView.Obstacle;
+import dev.tasuki.incident.text.Bookkeeping;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -72,6 +73,7 @@ final class LooseEnds {
   /** Nobody but people will find out whether such a change happened. */
   void ended(IncidentRun run) {
     run.changes().stream()
+        .filter(change -> !Bookkeeping.is(change.action()))
         .filter(
             change ->
                 !change.certain()
