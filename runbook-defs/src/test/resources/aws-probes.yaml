@@ -10,6 +10,9 @@ TerminateInstanceInAutoScalingGroup:
   happened: { autoScalingInstances: [{ lifecycleState: "Terminating:Wait" }] }
   not-happened: { autoScalingInstances: [{ lifecycleState: InService }] }
   cannot-tell: {}
+SubmitJob:
+  happened: { jobSummaryList: [{ jobId: new, createdAt: 32503680000000 }, { jobId: old, createdAt: 1 }] }
+  cannot-tell: { jobSummaryList: [{ jobId: old, createdAt: 1 }] }
 CreateTrail:
   happened: { trail: { name: x, s3BucketName: x } }
   not-happened: {}

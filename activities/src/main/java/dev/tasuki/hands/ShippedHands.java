@@ -53,6 +53,7 @@ import dev.tasuki.kubernetes.workload.RolloutHand;
 import dev.tasuki.kubernetes.workload.RolloutStatusHand;
 import dev.tasuki.kubernetes.workload.ScaleHand;
 import dev.tasuki.kubernetes.workload.SetResourcesHand;
+import dev.tasuki.kubernetes.workload.StartCronJobHand;
 import dev.tasuki.mesh.CheckMeshHand;
 import dev.tasuki.mesh.ReadRouteHand;
 import dev.tasuki.mesh.ShiftRouteHand;
@@ -109,6 +110,7 @@ public final class ShippedHands {
             new PauseAutosyncHand(clusters),
             new PodLogsHand(clusters, works),
             new PrunePodsHand(clusters, clock),
+            new StartCronJobHand(clusters),
             new QuarantinePodsHand(clusters),
             new ReadMetricHand(aws, clock),
             new ReleasePodsHand(clusters),

@@ -90,6 +90,7 @@ class ChangedTargetTest {
               Map.entry("kubernetes.run-job", "JobHandsIT"),
               Map.entry("kubernetes.scale", WORKLOADS),
               Map.entry("kubernetes.set-resources", PODS),
+              Map.entry("kubernetes.start-cronjob", PODS),
               Map.entry("kubernetes.taint-node", WORKLOADS),
               Map.entry("kubernetes.untaint-node", WORKLOADS),
               Map.entry("mesh.check", "ToolJobsIT"),

@@ -223,6 +223,36 @@ public final class OneObject {
   }
 
   /**
+   * Makes it, which needs no right to patch.
+   *
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException 409 when there is one
+   */
+  public GenericKubernetesResource create(Map<String, Object> manifest) {
+    return created(manifest, false);
+  }
+
+  /** What {@link #create} would make, by the server's own dry run. */
+  public GenericKubernetesResource rehearseCreate(Map<String, Object> manifest) {
+    return created(manifest, true);
+  }
+
+  private GenericKubernetesResource created(Map<String, Object> manifest, boolean rehearsal) {
+    KubernetesClient client = clients.changing(attempt.call());
+    var request =
+        client
+            .genericKubernetesResources(place.definition(client))
+            .inNamespace(place.namespace())
+            .resource(
+                client
+                    .getKubernetesSerialization()
+                    .convertValue(manifest, GenericKubernetesResource.class));
+    if (!rehearsal) {
+      attempt.fence();
+    }
+    return request.dryRun(rehearsal).create();
+  }
+
+  /**
    * Asks for its deletion, if it is still as it was read.
    *
    * @param propagation {@code Background}, {@code Foreground} or {@code Orphan}

@@ -42,7 +42,8 @@ final class RequestedRights {
           // The route is one of the Gateway API.
           "patch httproutes",
           // The API server asks for it when a server-side apply, a patch, creates one.
-          "create networkpolicies",
+          "create (networkpolicies|deployments|persistentvolumeclaims|peerauthentications|volumesnapshot.*)",
+          "create \\w+webhookconfigurations",
           // The principal is a role.
           "iam:PutRolePolicy");
 

@@ -9,6 +9,7 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.SetResources;
+import dev.tasuki.catalogue.kubernetes.StartCronJob;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -92,6 +93,51 @@ class PodHandsIT {
     PrunePods.Input old = new PrunePods.Input(shop.namespace(), "", Duration.ofHours(1), false);
     assertThat(hands.act(PrunePods.CONTRACT, old).changed()).isFalse();
     assertThat(staff.accepted("delete", "pods")).isZero();
+  }
+
+  // A Job from a CronJob.
+
+  @Test
+  void aCronJobIsStartedOnceAndOnlyWithTheTemplateThatWasApproved() {
+    shop.create(
+        """
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: { name: bill }
+        spec:
+          schedule: "@yearly"
+          suspend: true
+          jobTemplate:
+            spec:
+              ttlSecondsAfterFinished: 0
+              template:
+                spec:
+                  restartPolicy: Never
+                  containers: [ { name: main, image: nothing, env: [ { name: KEY, value: hunter2 } ] } ]
+        """);
+    var batch = shop.client().batch().v1();
+    StartCronJob.Input input = new StartCronJob.Input(shop.namespace(), "bill", "bill-again");
+    HandsOnCluster hands = staff.hire(StartCronJob.CONTRACT);
+    Look before = hands.look(StartCronJob.CONTRACT, input);
+    shop.edit(
+        batch.cronjobs().inNamespace(shop.namespace()).withName("bill"),
+        cronJob -> cronJob.getSpec().getJobTemplate().getSpec().setBackoffLimit(1));
+    assertStale(
+        () -> hands.act(StartCronJob.CONTRACT, input, RealAttempt.approved(before.facts())));
+
+    Look look = hands.look(StartCronJob.CONTRACT, input);
+    RealAttempt first = RealAttempt.approved(look.facts());
+    assertThat(hands.act(StartCronJob.CONTRACT, input, first).changed()).isTrue();
+
+    assertThat(hands.act(StartCronJob.CONTRACT, input, first.again()).changed()).isTrue();
+    assertThat(hands.act(StartCronJob.CONTRACT, input).changed()).as("another step").isFalse();
+    staff.assertAccepted(1, "create", "jobs");
+    assertThat(look.toString()).doesNotContain("hunter2");
+    var job = batch.jobs().inNamespace(shop.namespace()).withName("bill-again").get().getSpec();
+    assertThat(job.getTtlSecondsAfterFinished()).isEqualTo(604_800);
+    assertThat(
+            job.getTemplate().getSpec().getContainers().getFirst().getEnv().getFirst().getValue())
+        .isEqualTo("hunter2");
   }
 
   // A pod whose node is gone.

@@ -25,6 +25,7 @@ import dev.tasuki.catalogue.kubernetes.ReleasePods;
 import dev.tasuki.catalogue.kubernetes.Rollout;
 import dev.tasuki.catalogue.kubernetes.Scale;
 import dev.tasuki.catalogue.kubernetes.SetResources;
+import dev.tasuki.catalogue.kubernetes.StartCronJob;
 import dev.tasuki.catalogue.kubernetes.TaintNode;
 import dev.tasuki.catalogue.kubernetes.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.UntaintNode;
@@ -121,6 +122,18 @@ class UntouchableIT {
         spec: { nodeName: %s, containers: [ { name: main, image: nothing } ] }
         """
             .formatted(APP, OURS, SHOP.node(1)));
+    SHOP.create(
+        """
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: { name: %s, labels: { %s: tasuki } }
+        spec:
+          schedule: "@yearly"
+          suspend: true
+          jobTemplate:
+            spec: { template: { spec: { restartPolicy: Never, containers: [ { name: main, image: nothing } ] } } }
+        """
+            .formatted(APP, OURS));
     var pod = SHOP.pod(APP);
     SHOP.await(() -> Shop.runs(pod.get()));
     SHOP.editStatus(pod, read -> read.getStatus().setPhase("Succeeded"));
@@ -203,6 +216,9 @@ class UntouchableIT {
         new Asked<>(
             PrunePods.CONTRACT,
             (namespace, _) -> new PrunePods.Input(namespace, "", Duration.ZERO, true)),
+        new Asked<>(
+            StartCronJob.CONTRACT,
+            (namespace, name) -> new StartCronJob.Input(namespace, name, "again")),
         new Asked<>(
             QuarantinePods.CONTRACT,
             (namespace, name) -> new QuarantinePods.Input(namespace, List.of(name), "INC-1")),

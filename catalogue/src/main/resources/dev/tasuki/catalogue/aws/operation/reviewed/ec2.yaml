@@ -120,6 +120,8 @@ changes:
     look: interface
     facts: { instance: "result.networkInterfaces[0].attachment.instanceId" }
   # "Already exists" does not mean done for entries and routes: the one there may say something else.
+  # EC2 refuses it for an interface that is attached.
+  DeleteNetworkInterface: { risk: dangerous, repeat: safe, done: [InvalidNetworkInterfaceID.NotFound] }
   CreateNetworkAclEntry: { risk: dangerous, repeat: safe }
   ReplaceNetworkAclEntry:
     risk: dangerous

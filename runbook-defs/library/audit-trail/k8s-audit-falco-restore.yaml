@@ -1,0 +1,110 @@
+runbook: k8s-audit-falco-restore
+title: Get the audit log of a cluster and Falco going again
+category: audit-trail
+owner: "@platform-sre"
+summary: >-
+  If people agree, switches the control plane logs of EKS on again and waits for an audit event in CloudWatch Logs, and
+  restarts Falco if pods of it fail. Neither is undone. What happened while they were off was not recorded. Finding out
+  why, Falco's rules and outputs, a test that its alerts arrive, and the agent of GuardDuty (eks-addon-recover) are left to
+  a person. CloudTrail Lake is closed to new customers, so it reads CloudTrail's event history.
+symptoms: [Kubernetes audit log stopped, control plane logging was disabled, Falco is down, no runtime alerts arrive]
+target: cluster
+max-duration: 90m
+lock: control-plane
+premise:                                  # checked again after approval; if false, the run ends
+  - k8s-audit-broken: { logs: "${params.logs}", namespace: "${params.namespace}", falco: "${params.falco}" }
+parameters:
+  logs: { type: list, of: string, default: [audit, authenticator], min: 1, max: 5,
+          description: "Those that must be on, of api, audit, authenticator, controllerManager and scheduler" }
+  namespace: { type: name, default: falco, description: Namespace of Falco }
+  falco: { type: name, default: falco, description: Its DaemonSet }
+triggers:
+  - source: eventbridge
+    when: >-
+      alert.labels.eventName == "UpdateClusterConfig" && !has(alert.detail.errorCode)
+      && alert.detail.requestParameters.logging.clusterLogging.exists(l, l.enabled == false && "audit" in l.types)
+    target: ${alert.detail.requestParameters.name}
+    start: propose
+  - source: alertmanager
+    when: alert.name in ["KubeDaemonSetRolloutStuck", "KubeDaemonSetNotScheduled"] && alert.labels.daemonset == "falco"
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}" }
+    start: propose
+  - { source: alertmanager, when: alert.name == "TargetDown" && alert.labels.job.startsWith("falco"),
+      target: "${alert.labels.cluster}", start: propose }
+
+preflight:
+  - id: named
+    assert: target.eks != ""
+    message: Give ${target.name} its eks-name in tasuki.yml.
+  - { id: it, run: k8s-audit-state, with: { logs: "${params.logs}", namespace: "${params.namespace}", falco: "${params.falco}" } }
+  - { id: changes, run: recent-changes, with: { resource: "${target.eks}", window: 7d } }
+
+decide:
+  - id: well
+    when: "!steps.it.broken"
+    finish:
+      outcome: no-action
+      message: >-
+        The logs are on, and Falco runs on ${steps.it.ready} nodes. If the cluster has more, look at the node selector and the
+        tolerations of ${params.namespace}/${params.falco}. If no alerts arrive, look at falcosidekick.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Logs that are off: ${listed(steps.it.off, "none")}. ${steps.it.ready} of ${steps.it.wanted} pods of Falco are Ready. It would
+        switch those logs on, and restart Falco if pods fail. Look at who did this; if nobody owns up, use
+        compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes, "none were found")}.
+
+protect:
+  - id: before
+    action: aws.call
+    with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
+    keep: { status: result.cluster.status }
+    evidence: The logging of the cluster before any change
+
+act:
+  - when: size(steps.it.off) > 0
+    steps:
+      - id: enable
+        title: Switch the logs on
+        gate: Switch the logs ${steps.it.off.join(", ")} of ${target.name} on? CloudWatch Logs charges for them.
+        action: aws.call
+        with: { service: eks, operation: UpdateClusterConfig,
+                params: { name: "${target.eks}", logging: { clusterLogging: [{ enabled: true, types: "${steps.it.off}" }] } } }
+        undo: { none: Tasuki never switches logging off. }
+      - { id: enabled, run: eks-update, with: { update: "${steps.enable.update.id}" } }
+      - id: arrives
+        title: An audit event arrives
+        when: '"audit" in steps.it.off'
+        action: aws.call
+        with:
+          service: logs
+          operation: FilterLogEvents
+          limit: 1
+          params: { logGroupName: "/aws/eks/${target.eks}/cluster", logStreamNamePrefix: kube-apiserver-audit,
+                    startTime: "${int(run.started) * 1000}" }
+        keep: { count: size(result.events) }
+        until: result.count > 0
+        within: 20m
+  - when: steps.it.ready < steps.it.wanted
+    steps:
+      - id: restart
+        title: Restart Falco
+        gate: Only ${steps.it.ready} of ${steps.it.wanted} pods of Falco are Ready. Restart all? Each node is unwatched for a moment.
+        action: kubernetes.rollout
+        with: { op: restart, kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
+        undo: { none: A restart cannot be taken back. }
+      - id: watching
+        title: Falco runs on all its nodes
+        action: kubernetes.get
+        with: { kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
+        until: result.ready
+        within: 30m
+  - id: mended
+    finish:
+      outcome: done
+      message: >-
+        The logs are on, and no pod of Falco fails. Tell the CSIRT of the gap, which ends now. Changes of the cluster, by which
+        to find its beginning: ${listed(steps.changes.changes, "none were found")}.

@@ -1,0 +1,32 @@
+test: aws-batch-rerun
+given:
+  target: { name: prod }
+  params: { job: 4c7599ae-0a82-49aa-ba5a-4727fcce14a8 }
+  answers:
+    old:
+      jobs:
+        - { jobName: bill, status: FAILED, statusReason: Host EC2 terminated, jobQueue: nightly, jobDefinition: "bill:3",
+            parameters: { day: "0104" }, container: { image: bill } }
+    job-not-resubmitted/failed: { jobs: [{ jobQueue: nightly }] }
+    job-not-resubmitted/reruns: {}
+    submit: { jobId: j2 }
+    ended: { jobs: [{ status: SUCCEEDED }] }
+  people: [{ at: submit, by: hanako, approve: true }]
+cases:
+  - name: diagnose says why it failed
+    mode: diagnose
+    people: []
+    expect: { outcome: done, ran: [], message: Host EC2 terminated }
+  - name: it is submitted with the same parameters
+    expect: { outcome: done, ran: [submit], inputs: { submit: { params: { jobDefinition: "bill:3", parameters: { day: "0104" } } } } }
+  - name: an undo terminates the new job
+    answers: { ended: { error: denied } }
+    more-people: [{ at: ended, by: taro, choose: undo, reason: wrong day }]
+    expect: { undone: [submit], inputs: { submit/undo/terminate: { params: { jobId: j2 } } } }
+  - name: somebody submits it while people think
+    answers: { job-not-resubmitted/reruns: [{}, { jobSummaryList: [{}] }] }
+    expect: { outcome: no-action, ran: [], message: again already }
+  - name: a failure proposes it
+    alert: { source: eventbridge, name: Batch Job State Change, account: "111122223333", region: eu-west-1,
+             detail: { status: FAILED, jobId: 4c7599ae-0a82-49aa-ba5a-4727fcce14a8 } }
+    expect: { starts: { start: propose } }

@@ -1,0 +1,89 @@
+runbook: aws-batch-rerun
+title: Submit a failed job of AWS Batch again
+category: batch
+owner: "@platform-sre"
+summary: >-
+  Says why a job failed. If people agree, submits it once more with the same queue, definition, parameters and command,
+  and waits for its end. An undo terminates it; what it has written stays. Tasuki cannot read the values of environment
+  variables, so those of the definition apply. Array, multi-node and EKS jobs, jobs that depend on this one, and a
+  queue or compute environment that is disabled are left to a person.
+symptoms: [AWS Batch job failed, Spot host was terminated under a job, essential container in task exited]
+target: account
+max-duration: 12h
+lock: batch/${params.job}
+premise:                                  # checked again after approval; if false, the run ends
+  - job-not-resubmitted: { job: "${params.job}", region: "${params.region}" }
+parameters:
+  job: { type: string, pattern: "[-0-9a-f]{36}", description: Id of the job that failed }
+  region: { type: string, default: "", max: 30, description: Empty for the account's first region }
+  within: { type: duration, default: 2h, min: 1m, max: 12h, description: How long the new job may take }
+triggers:
+  - source: eventbridge
+    when: alert.name == "Batch Job State Change" && alert.detail.status == "FAILED" && !alert.detail.jobId.contains(":")
+    target: ${alert.account}
+    with: { job: "${alert.detail.jobId}", region: "${alert.region}" }
+    start: propose
+
+preflight:
+  - id: old
+    action: aws.call
+    with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${params.job}"] } }
+    evidence: The job that failed
+    keep:
+      jobs: >-
+        result.jobs.filter(j, j.status == "FAILED" && j.arrayProperties.size == 0 && j.container.image != "").map(j, j.jobName)
+      queue: result.jobs[?0].jobQueue.orValue("")
+      definition: result.jobs[?0].jobDefinition.orValue("")
+      parameters: result.jobs[?0].parameters.orValue({})
+      command: result.jobs[?0].container.command.orValue([])
+      variables: result.jobs[?0].container.environment.orValue([]).map(e, e.name)
+      why: result.jobs.map(j, j.statusReason + " " + j.container.reason).join("").trim()
+      log: result.jobs[?0].container.logStreamName.orValue("")
+  - id: plain
+    assert: size(steps.old.jobs) == 1
+    message: ${params.job} is unknown, has not failed, or is not a job of one container.
+
+decide:
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.old.jobs[0]} failed: ${steps.old.why}. It would submit it once more. Look at whether running twice does harm,
+        and at its log stream: ${listed(steps.old.log, "none")}.
+
+act:
+  - id: submit
+    title: Submit the job again
+    gate: >-
+      Submit ${steps.old.jobs[0]} once more? It starts from the beginning. If any of these variables was set at its
+      submission, say no, and submit it by hand: ${listed(steps.old.variables, "none")}.
+    action: aws.call
+    with:
+      service: batch
+      operation: SubmitJob
+      region: ${params.region}
+      params:
+        jobName: rerun-${params.job}
+        jobQueue: ${steps.old.queue}
+        jobDefinition: ${steps.old.definition}
+        parameters: ${steps.old.parameters}
+        containerOverrides: { command: "${optional.ofNonZeroValue(steps.old.command)}" }
+    undo:
+      - id: terminate
+        title: Terminate the new job
+        when: steps.submit.jobId.hasValue()
+        action: aws.call
+        with: { service: batch, operation: TerminateJob, region: "${params.region}",
+                params: { jobId: "${steps.submit.jobId.value()}", reason: "Undone by ${run.id}" } }
+
+verify:
+  - id: ended
+    title: The new job ends
+    action: aws.call
+    with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${steps.submit.jobId}"] } }
+    keep: { status: 'result.jobs[?0].status.orValue("")', why: 'result.jobs[?0].statusReason.orValue("")' }
+    until: result.status in ["SUCCEEDED", "FAILED"]
+    every: '${params.within < duration("10m") ? duration("5s") : duration("1m")}'
+    within: ${params.within}
+  - { id: succeeded, assert: steps.ended.status == "SUCCEEDED", message: "It failed again: ${steps.ended.why}", on-failure: hold }

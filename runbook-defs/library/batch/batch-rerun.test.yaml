@@ -1,0 +1,45 @@
+test: batch-rerun
+given:
+  target: { name: prod-a }
+  params: { namespace: shop, job: bill-1 }
+  answers:
+    job:
+      metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] }
+      status: { conditions: [{ type: Failed, status: "True", reason: BackoffLimitExceeded }] }
+    others: {}
+    log: { containers: [{ text: "starting\nconnection refused\n" }] }
+    schedule: {}
+    stop: { gone: true }
+    succeeded: { status: { conditions: [{ type: Complete, status: "True" }] } }
+  people: [{ at: again, by: hanako, approve: true }]
+cases:
+  - name: diagnose says how it failed
+    mode: diagnose
+    people: []
+    expect: { outcome: done, ran: [], message: "BackoffLimitExceeded. Last log line: connection refused" }
+  - name: a Job that failed is run again while the schedule rests
+    expect: { outcome: done, ran: [suspend, start], finally: [resume], inputs: { start: { job: bill-1-rerun } } }
+  - name: a Job that hangs is deleted first, and an abort resumes the schedule
+    answers:
+      job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] } }
+      succeeded: { error: denied }
+    more-people: [{ at: succeeded, by: taro, choose: abort, reason: cannot be seen }]
+    expect: { outcome: aborted, ran: [suspend, stop, start], finally: [resume] }
+  - name: a second failure is said, and a schedule that somebody suspended stays so
+    answers: { schedule: { spec: { suspend: true } }, succeeded: { status: { conditions: [{ type: Failed, status: "True" }] } } }
+    expect: { outcome: failed, ran: [start], finally: [], message: failed too }
+  - name: no Job is run again twice
+    answers: { others: { items: [{ metadata: { name: bill-1-rerun, creationTimestamp: "2026-01-05T03:00:00Z" } }] } }
+    people: []
+    expect: { outcome: no-action, ran: [] }
+  - name: the schedule starts a Job while people think
+    answers:
+      job-not-rerun/latest/others:
+        - {}
+        - items:
+            - metadata: { name: bill-2, creationTimestamp: "2026-01-05T09:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] }
+              status: { active: 1 }
+    expect: { outcome: no-action, ran: [], message: runs now }
+  - name: an alert names the Job
+    alert: { name: KubeJobFailed, labels: { cluster: prod-a, namespace: shop, job_name: bill-1 } }
+    expect: { starts: { params: { job: bill-1 } } }

@@ -1,0 +1,113 @@
+runbook: batch-rerun
+title: Run a Job of a CronJob again
+category: batch
+owner: "@platform-sre"
+summary: >-
+  Saves the logs of a Job that failed or hangs. If people agree, it suspends the CronJob, deletes the Job if it hangs, starts
+  one new Job from the CronJob's present template, waits for it, and resumes the CronJob. Each Job is run again once at most.
+  What a Job writes cannot be taken back, and a program that takes its date from the clock works on today. A Job without
+  a CronJob, and checking the results, are left to a person. For AWS Batch use aws-batch-rerun.
+symptoms: [nightly batch failed, Job hangs, BackoffLimitExceeded, CronJob did not finish]
+target: cluster
+max-duration: 12h
+lock: job/${params.namespace}/${params.job}
+premise:                                  # checked again after approval; if false, the run ends
+  - job-not-rerun: { namespace: "${params.namespace}", job: "${params.job}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  job: { type: name, description: The Job that failed or hangs }
+  within: { type: duration, default: 2h, min: 1m, max: 12h, description: How long the new Job may take }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["KubeJobFailed", "KubeJobNotCompleted"]
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", job: "${alert.labels.job_name}" }
+    start: propose
+
+preflight:
+  - { id: it, run: job-state, with: { namespace: "${params.namespace}", job: "${params.job}" } }
+  - set: { cronJob: steps.it.job.cronJob }
+  - id: well
+    when: "!steps.it.open"
+    finish: { outcome: no-action, message: "${params.job} has succeeded, or was run again as ${steps.it.rerun}." }
+  - id: log
+    action: kubernetes.logs
+    with: { namespace: "${params.namespace}", selector: "batch.kubernetes.io/job-name=${params.job}", lines: 200, since: 7d }
+    keep:
+      last: >-
+        result.containers.map(c, c.text.trim()).filter(t, t != "")
+        .map(t, t.substring(max([size(t) - 200, t.lastIndexOf("\n") + 1])))[?0].orValue("")
+    evidence: The logs of the Job
+    on-failure: continue                  # its pods may be gone
+
+decide:
+  - id: ofCronJob
+    assert: vars.cronJob != ""
+    message: '${params.job} has no CronJob, so make it anew where it came from. Last log line: ${listed(steps.log.last.orValue(""), "none")}'
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.job} began at ${steps.it.job.created}. Its failure: ${listed(steps.it.job.failure, "none, it still runs")}.
+        Last log line: ${listed(steps.log.last.orValue(""), "none")}. It would run ${vars.cronJob} once more. Look at whether
+        the cause is gone, whether running twice does harm, and whether later Jobs did the work: ${listed(steps.it.later, "none")}.
+
+protect:
+  - id: schedule
+    action: kubernetes.get
+    with: { apiVersion: batch/v1, kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}" }
+    keep: { suspended: "result.?spec.?suspend.orValue(false) == true" }
+
+act:
+  - id: again
+    gate: >-
+      Run ${vars.cronJob} once more, in place of ${params.job}? It starts from the beginning, and what it writes stays.
+      Later Jobs that have not failed: ${listed(steps.it.later, "none")}.
+    lock: cronjob/${params.namespace}/${vars.cronJob}
+    steps:
+      - id: suspend
+        title: Suspend the CronJob, so that no two Jobs run at once
+        when: "!steps.schedule.suspended"
+        action: kubernetes.patch
+        with: { kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}", patch: { spec: { suspend: true } } }
+        undo: { none: It is resumed at the end in any case. }
+      - id: stop
+        title: Delete the Job that hangs, and its pods
+        when: steps.it.job.failure == ""
+        action: kubernetes.delete
+        with: { kind: Job, namespace: "${params.namespace}", name: "${params.job}", uid: "${steps.it.job.uid}",
+                propagation: foreground, within: 4m }
+        undo: { none: The new Job takes its place. }
+      - id: stopped
+        assert: steps.stop.gone.orValue(true)
+        message: Pods of ${params.job} are still there. Retry when they are gone.
+        on-failure: hold
+      - id: start
+        title: Start the new Job
+        action: kubernetes.start-cronjob
+        with: { namespace: "${params.namespace}", cronJob: "${vars.cronJob}", job: "${steps.it.rerun}" }
+        undo: { none: "The Job goes on, since ending it halfway may do more harm. Delete it if it must stop." }
+      - id: succeeded
+        title: The new Job succeeds
+        action: kubernetes.get
+        with: { apiVersion: batch/v1, kind: Job, namespace: "${params.namespace}", name: "${steps.it.rerun}" }
+        keep: { conditions: 'result.?status.?conditions.orValue([]).filter(c, c.status == "True").map(c, string(c.type))' }
+        until: '"Complete" in result.conditions || "Failed" in result.conditions'
+        every: '${params.within < duration("10m") ? duration("5s") : duration("1m")}'
+        within: ${params.within}
+    finally:
+      - id: resume
+        title: Resume the CronJob
+        when: "!steps.schedule.suspended"
+        action: kubernetes.patch
+        with: { kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}", patch: { spec: { suspend: false } } }
+
+verify:
+  - id: failedAgain
+    when: '"Failed" in steps.succeeded.conditions'
+    finish: { outcome: failed, message: "${steps.it.rerun} failed too. Read its logs, and mend the cause." }
+  - id: mended
+    finish:
+      outcome: done
+      message: ${steps.it.rerun} has succeeded. Check its results. KubeJobFailed fires until you delete a Job that failed.

@@ -1,0 +1,49 @@
+test: argocd-sync-recover
+given:
+  target: { name: prod-a }
+  params: { application: shop }
+  answers:
+    app:
+      status:
+        sync: { status: OutOfSync, revision: 9be41aa }
+        operationState: { phase: Running, startedAt: "2026-01-05T07:00:00Z", message: waiting for a hook }
+        resources: [{ kind: Deployment, name: api, status: OutOfSync }, { kind: PersistentVolumeClaim, name: old, requiresPruning: true }]
+    before: {}
+    stopped: { status: { operationState: { phase: Failed } } }
+    healthy: { status: { sync: { status: Synced }, health: { status: Healthy } } }
+cases:
+  - name: diagnose names what a sync would overwrite
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: "on purpose: Deployment/api" }
+  - name: a sync that hangs is broken off, and the revision that was shown is synced
+    people: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [stop, sync], inputs: { sync: { revision: 9be41aa, prune: false } } }
+  - name: a claim is never pruned
+    params: { application: shop, prune: true }
+    expect: { outcome: refused, ran: [], message: PersistentVolumeClaim/old }
+  - name: a release that was rolled back is not brought back
+    answers: { app: { spec: { syncPolicy: { automated: { enabled: false } } }, status: { sync: { status: OutOfSync, revision: 9be41aa } } } }
+    expect: { outcome: refused, ran: [], message: was paused }
+  - name: diagnose finds a repo server that does not answer
+    mode: diagnose
+    answers: { app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } } }
+    expect: { outcome: done, ran: [], message: restart argocd-repo-server }
+  - name: the repo server is restarted, and an abort has nothing to take back
+    answers:
+      app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } }
+      healthy: { error: denied }
+    people: [{ at: repo, by: hanako, approve: true }, { at: healthy, by: taro, choose: abort, reason: no help }]
+    expect: { outcome: aborted, ran: [repo], undone: [] }
+  - name: credentials are left to a person
+    answers: { app: { status: { conditions: [{ type: ComparisonError, message: authentication required }] } } }
+    expect: { outcome: handed-over, ran: [], message: authentication required }
+  - name: a young sync is left alone
+    params: { application: shop, patience: 3h }
+    expect: { outcome: no-action, ran: [] }
+  - name: it syncs while people think
+    answers: { argocd-sync-behind/latest/app: [{}, { status: { sync: { status: Synced } } }] }
+    people: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: no-action, ran: [], message: in sync again }
+  - name: an alert names the Application
+    alert: { name: ArgoCdAppSyncFailed, labels: { cluster: prod-a, name: shop } }
+    expect: { starts: { params: { application: shop } } }

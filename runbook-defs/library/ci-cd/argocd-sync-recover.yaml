@@ -1,0 +1,125 @@
+runbook: argocd-sync-recover
+title: Get an Argo CD Application in sync again
+category: ci-cd
+owner: "@platform-sre"
+summary: >-
+  If people agree, breaks off a sync that hangs and syncs the very revision that they were shown, which overwrites changes
+  by hand; or restarts the repo server if that does not answer. It prunes only with "prune", at most ten objects, and no
+  claim, volume, namespace or definition. It refuses an Application whose automatic sync was paused, as after a rollback.
+  A sync is taken back with release-rollback. Credentials, broken manifests and immutable fields are left to a person.
+symptoms: [Argo CD sync failed, Application is OutOfSync, sync hangs at a hook, ComparisonError, manifest drift]
+target: cluster
+max-duration: 1h
+lock: application/${params.namespace}/${params.application}
+premise:                                  # checked again after approval; if false, the run ends
+  - argocd-sync-behind: { namespace: "${params.namespace}", application: "${params.application}" }
+parameters:
+  application: { type: name, description: Name of the Application }
+  namespace: { type: name, default: argocd, description: Namespace of the Application }
+  prune: { type: bool, default: false, description: Also delete what Git has no more }
+  patience: { type: duration, default: 15m, min: 1m, max: 1d, description: A sync that runs for longer hangs }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["ArgoCdAppSyncFailed", "ArgoCdAppOutOfSync", "ArgoCdAppUnknown", "ArgocdServiceNotSynced"]
+    target: ${alert.labels.cluster}
+    with: { application: "${alert.labels.name}" }
+    start: propose
+
+preflight:
+  - { id: it, run: argocd-sync-state, with: { namespace: "${params.namespace}", application: "${params.application}" } }
+
+decide:
+  - set:
+      app: steps.it.app
+      hangs: steps.it.app.phase == "Running" && steps.it.app.since + params.patience < now
+      repoDown: steps.it.app.errors.exists(e, e.matches("code = (Unavailable|DeadlineExceeded)"))
+      wanted: 'steps.it.app.revision != "" ? steps.it.app.revision : steps.it.app.revisions.join(", ")'
+  - id: well
+    when: '!steps.it.behind || vars.app.phase == "Running" && !vars.hangs'
+    finish: { outcome: no-action, message: "${params.application} is in sync, or a sync began less than ${params.patience} ago." }
+  - id: byHand
+    when: '!vars.repoDown && (size(vars.app.errors) > 0 || vars.wanted == "" || vars.app.says.contains("field is immutable"))'
+    finish:
+      outcome: handed-over
+      message: >-
+        Another sync of ${params.application} would not help. Argo CD says: ${listed(vars.app.errors + [vars.app.says], "nothing")}.
+        Look at the credentials of repository and cluster, and at the manifests. An immutable field needs a new object.
+  - id: findingRepo
+    when: run.mode == "diagnose" && vars.repoDown
+    finish:
+      outcome: done
+      message: >-
+        Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}. It would restart argocd-repo-server.
+        Look at whether that runs out of memory, and whether Git answers.
+  - id: notPaused
+    assert: vars.repoDown || !vars.app.paused
+    message: The automatic sync of ${params.application} was paused. A sync may bring back a release that was rolled back.
+  - id: mayPrune
+    assert: >-
+      !params.prune || size(vars.app.surplus) <= 10
+      && !vars.app.surplus.exists(s, s.matches("^(PersistentVolume(Claim)?|Namespace|CustomResourceDefinition)/"))
+    message: 'A person has to prune these, since they are many or may hold data: ${vars.app.surplus.join(", ")}.'
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.application} is ${vars.app.sync}. Its last sync: ${listed(vars.app.says, "none")}. It would sync it to
+        ${vars.wanted}. Look at whether somebody changed these on purpose: ${listed(vars.app.differing, "none")}.
+        No longer in Git: ${listed(vars.app.surplus, "nothing")}.
+
+protect:
+  - id: before
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Application, namespace: "${params.namespace}", name: "${params.application}" }
+    keep: { uid: 'result.?metadata.?uid.orValue("")' }
+    evidence: The Application before any change
+
+act:
+  - id: repo
+    title: Restart the repo server
+    when: vars.repoDown
+    gate: Restart argocd-repo-server? No Application can be compared meanwhile.
+    action: kubernetes.rollout
+    with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: argocd-repo-server }
+    undo: { none: A restart cannot be taken back. }
+  - id: mend
+    when: "!vars.repoDown"
+    gate: 'Sync ${params.application} to ${vars.wanted}? It overwrites: ${listed(vars.app.differing, "nothing")}.'
+    steps:
+      - when: vars.hangs
+        steps:
+          - id: stop
+            title: Break off the sync that hangs
+            action: argocd.terminate
+            with: { namespace: "${params.namespace}", application: "${params.application}" }
+            undo: { none: The next sync takes its place. }
+          - id: stopped
+            action: kubernetes.get
+            with: { apiVersion: argoproj.io/v1alpha1, kind: Application, namespace: "${params.namespace}", name: "${params.application}" }
+            keep: { phase: 'result.?status.?operationState.?phase.orValue("")' }
+            until: '!(result.phase in ["Running", "Terminating"])'
+            every: 5s
+            within: 5m
+      - id: sync
+        title: Sync the Application
+        action: argocd.sync
+        with: { namespace: "${params.namespace}", application: "${params.application}", prune: "${params.prune}",
+                revision: "${vars.app.revision}", revisions: "${vars.app.revisions}" }
+        undo: { none: Use release-rollback to go back. }
+
+verify:
+  - id: healthy
+    title: Argo CD can compare it, and after a sync it is Healthy
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Application, namespace: "${params.namespace}", name: "${params.application}" }
+    keep:
+      sync: result.?status.?sync.?status.orValue("Unknown")
+      health: result.?status.?health.?status.orValue("Unknown")
+    until: result.sync != "Unknown" && (vars.repoDown || result.health in ["Healthy", "Suspended"])
+    every: 10s
+    within: 15m
+  - id: mended
+    finish:
+      outcome: done
+      message: ${params.application} is ${steps.healthy.sync}. If that is OutOfSync, start again, perhaps with "prune".

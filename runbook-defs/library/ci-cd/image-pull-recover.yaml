@@ -1,0 +1,119 @@
+runbook: image-pull-recover
+title: Get pods an image that can be pulled
+category: ci-cd
+owner: "@platform-sre"
+summary: >-
+  Reads why an image cannot be pulled. If its tag is gone and pods of the Deployment still run it, it pins the Deployment
+  to their digest; or to the "image" that you give, such as a copy in ECR. A person approves that, and it stays: put it into
+  Git too. A new release that cannot be pulled goes to release-rollback. Credentials, the network, rebuilding, archived
+  images, and workloads that are no Deployments or that GitOps would set back are left to a person. It checks no signature.
+symptoms: [ImagePullBackOff, ErrImagePull, manifest unknown, toomanyrequests from the registry, image was deleted from ECR]
+target: cluster
+max-duration: 30m
+premise:                                  # checked again after approval; if false, the run ends
+  - workload-fails: { namespace: "${params.namespace}", workload: "${params.workload}", quiet: 0s }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload:
+    type: string
+    pattern: (Pod|Deployment|StatefulSet|DaemonSet)/[-a-z0-9.]+
+    description: Pod/NAME for the workload of that pod, or such as Deployment/api
+  image: { type: string, optional: true, pattern: "[^ @]+@sha256:[0-9a-f]{64}", description: An image to use instead; by digest }
+  steady: { type: duration, default: 2m, min: 5s, max: 1h, description: How long the pods must stay healthy }
+triggers:
+  - source: alertmanager
+    when: alert.name == "KubeContainerWaiting" && alert.labels.reason in ["ImagePullBackOff", "ErrImagePull"]
+    target: ${alert.labels.cluster}
+    with: { workload: "Pod/${alert.labels.pod}", namespace: "${alert.labels.namespace}" }
+    start: propose
+
+preflight:
+  - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
+  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release }
+  - id: well
+    when: '!(vars.fault.status in ["ImagePullBackOff", "ErrImagePull", "InvalidImageName"])'
+    finish: { outcome: no-action, message: "No pod of ${vars.name} waits for an image." }
+  - id: pods
+    action: kubernetes.list
+    with: { apiVersion: v1, kind: Pod, namespace: "${params.namespace}", selector: "${steps.app.selector}" }
+    keep:
+      wanted: >-
+        flatten(result.items.filter(p, p.metadata.name == vars.fault.pod).map(p, p.spec.containers))
+        .filter(c, c.name == vars.fault.container).map(c, string(c.image))[?0].orValue("")
+      running: >-
+        distinct(flatten(result.items.map(p, p.?status.?containerStatuses.orValue([])
+        .filter(s, s.name == vars.fault.container && s.ready == true && s.?imageID.orValue("").contains("@sha256:"))
+        .map(s, [string(p.spec.containers.filter(c, c.name == s.name)[0].image), string(s.imageID)]))))
+  - id: events
+    action: kubernetes.events
+    with: { namespace: "${params.namespace}", kind: Pod, name: "${vars.fault.pod}", warnings: true }
+    keep: { why: 'result.events.map(e, e.message).filter(m, m.startsWith("Failed to pull"))[?0].orValue(vars.fault.message)' }
+
+decide:
+  - set:                                  # the digests under which pods run this very tag
+      digests: distinct(steps.pods.running.filter(r, r[0] == steps.pods.wanted).map(r, r[1].split("@")[1]))
+      gone: steps.events.why.matches("(?i)not ?found|manifest unknown") && !steps.pods.wanted.contains("@")
+  - set:
+      image: 'params.image.orValue(vars.gone && size(vars.digests) == 1 ? steps.pods.wanted + "@" + vars.digests[0] : "")'
+  - id: newRelease
+    when: vars.image == "" && vars.release.previous > 0 && steps.app.olderReady > 0
+    finish:
+      outcome: handed-over
+      message: >-
+        The new revision ${vars.release.revision} of ${vars.name} cannot be pulled, and the old pods still serve:
+        ${steps.events.why}. Push the image, or roll back.
+      next: release-rollback
+      with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+  - id: byHand
+    when: >-
+      vars.image == "" || vars.fault.init || !vars.name.startsWith("Deployment/")
+      || steps.app.managedBy.tool in ["argocd", "flux", "controller"]
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.fault.pod} cannot pull its image: ${steps.events.why}. An image to set where the workload is defined:
+        ${listed(vars.image, "none is known")}. For 401 or 403 look at the node's role and the pull secret; for a timeout at
+        NAT and the VPC endpoints of ECR and S3; for "no match for platform" at the node's architecture. For a rate limit,
+        copy it to ECR and give "image". Do not restart pods that run.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.name} cannot pull its image: ${steps.events.why}. It would set ${vars.image}.
+        Look at who removed the tag, and at the lifecycle policy of the repository, which may have deleted the digest too.
+
+protect:
+  - id: before
+    action: kubernetes.get
+    with: { kind: Deployment, namespace: "${params.namespace}", name: '${vars.name.split("/")[1]}' }
+    keep: { image: 'result.containers.filter(c, c.name == vars.fault.container).map(c, c.image)[?0].orValue("")' }
+    evidence: The Deployment before any change
+  - id: same
+    assert: steps.before.image == steps.pods.wanted
+    message: ${vars.name} has another image than its pod ${vars.fault.pod} by now. Wait for its rollout.
+
+act:
+  - lock: workload/${params.namespace}/${vars.name}
+    steps:
+      - id: pin
+        title: Set the image
+        gate: Replace ${steps.pods.wanted} by ${vars.image} in ${vars.name}? All its pods are replaced.
+        guards:
+          - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}" }
+        action: kubernetes.apply
+        with:
+          kind: Deployment
+          namespace: ${params.namespace}
+          name: ${vars.name.split("/")[1]}
+          force: true
+          manifest: { spec: { template: { spec: { containers: [{ name: "${vars.fault.container}", image: "${vars.image}" }] } } } }
+        undo:
+          - id: unpin
+            title: Go back to the revision from before the run
+            action: kubernetes.rollout
+            with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}",
+                    toRevision: "${vars.release.revision}" }
+      - id: healthy
+        run: workload-healthy
+        with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }

@@ -1,0 +1,61 @@
+test: admission-webhook-bypass
+given:
+  target: { name: prod-a }
+  answers:
+    events: { events: [{ message: 'Internal error occurred: failed calling webhook "check.example.com": no endpoints' }] }
+    validating:
+      items:
+        - metadata: { name: policy }
+          webhooks:
+            - { name: other.example.com, failurePolicy: Fail, clientConfig: { url: "https://other.example.com" } }
+            - { name: check.example.com, failurePolicy: Fail, clientConfig: { service: { namespace: policy, name: hook } } }
+    mutating:
+      items:
+        - metadata: { name: inject }
+          webhooks: [{ name: check.example.com, failurePolicy: Fail, clientConfig: { url: "https://hook.example.com" } }]
+    service: { items: [{ selector: { app: hook } }] }
+    backend: { items: [{ name: audit, selector: { app: audit }, readyReplicas: 1 }, { name: hook, selector: { app: hook } }] }
+    before: {}
+    passed: {}
+    serves: { ready: true, readyReplicas: 2 }
+  people: [{ at: mend, by: hanako, approve: true }, { at: mend, by: taro, approve: true }]
+cases:
+  - name: diagnose finds the webhook by the events
+    mode: diagnose
+    people: []
+    expect: { outcome: done, ran: [], message: "check.example.com refuses requests: no endpoints. It would restart its Deployment (hook;" }
+  - name: without bypass no webhook is changed
+    people: [{ at: restartOnly, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [restartOnly], finally: [] }
+  - name: a bypass ends by itself
+    params: { bypass: true }
+    more-people: [{ at: work, silent: true }]
+    expect:
+      outcome: done
+      ran: [openValidating, openMutating, restart]
+      finally: [closeValidating, closeMutating]
+      inputs: { openValidating: { name: policy, manifest: { webhooks: [{ name: check.example.com, failurePolicy: Ignore }] } } }
+  - name: a failure closes the bypass without waiting for anybody
+    params: { bypass: true }
+    answers: { restart: { error: denied } }
+    expect: { outcome: failed, finally: [closeValidating, closeMutating] }
+  - name: an abort closes the bypass
+    params: { bypass: true, restart: false }
+    more-people: [{ at: work, by: taro, choose: abort, reason: too risky }]
+    expect: { outcome: aborted, finally: [closeValidating, closeMutating] }
+  - name: a webhook behind a URL has nothing to restart
+    answers: { validating: {} }
+    people: []
+    expect: { outcome: refused, ran: [], message: Give "bypass" }
+  - name: without a complaint nothing is done
+    answers: { events: {} }
+    people: []
+    expect: { outcome: no-action, ran: [] }
+  - name: the webhook recovers while people think
+    params: { bypass: true }
+    answers:
+      webhook-blocks/hook/events: [{ events: [{ message: 'failed calling webhook "check.example.com": EOF' }] }, {}]
+    expect: { outcome: no-action, ran: [], message: blocks nothing any more }
+  - name: errors of the API propose it
+    alert: { name: KubeAPIErrorBudgetBurn, labels: { cluster: prod-a } }
+    expect: { starts: { target: prod-a, start: propose } }

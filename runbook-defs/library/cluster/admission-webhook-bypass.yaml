@@ -1,0 +1,124 @@
+runbook: admission-webhook-bypass
+title: Get past an admission webhook that blocks the cluster
+category: cluster
+owner: "@platform-sre"
+summary: >-
+  If people agree, restarts the Deployment behind a webhook that fails. With "bypass" it first sets the webhook's
+  failurePolicy to Ignore, and sets Fail again when people are done, time is over or anything goes wrong. It deletes no
+  configuration. The cluster needs "may-change: [webhooks]" for a bypass, and "kube-system" for a Deployment there.
+  A webhook's certificate, and a review of what was let through, are left to a person.
+symptoms: [failed calling webhook, no pod can be created, kubectl apply fails with an internal error]
+target: cluster
+lock: webhooks
+premise:                                  # checked again after approval; if false, the run ends
+  - webhook-blocks: { webhook: "${params.webhook}" }
+parameters:
+  webhook: { type: string, default: "", max: 253, description: Its name in the error; empty to take it from the events }
+  bypass: { type: bool, default: false, description: Let requests pass unchecked while the webhook fails }
+  period: { type: duration, default: 30m, min: 5s, max: 1h, description: How long a bypass lasts at most }
+  restart: { type: bool, default: true, description: Restart the Deployment behind it }
+triggers:
+  - { source: alertmanager, when: alert.name == "KubeAPIErrorBudgetBurn", target: "${alert.labels.cluster}", start: propose }
+
+preflight:
+  - { id: hook, run: webhook-state, with: { webhook: "${params.webhook}" } }
+
+decide:
+  - set: { hook: steps.hook, restart: params.restart && steps.hook.deployment != "" }
+  - id: well
+    when: "!vars.hook.blocks"
+    finish:
+      outcome: no-action
+      message: No webhook with the policy Fail is seen to fail. If an error names one, give that name as "webhook".
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}. It would restart its
+        Deployment (${listed(vars.hook.deployment, "none was found")}; ${vars.hook.ready} Ready pods). Without one, or if it blocks its
+        own pods, give "bypass". Look at what it enforces, and for an x509 error at its certificate and caBundle.
+  - id: something
+    assert: vars.restart || params.bypass
+    message: No Deployment of ${vars.hook.name} is to be restarted. Give "bypass", or mend what serves it.
+
+protect:
+  - id: before
+    action: kubernetes.events
+    with: { warnings: true, since: 20m }
+    keep: { count: result.count }
+    evidence: What was refused before any change
+
+act:
+  - id: restartOnly
+    title: Restart the Deployment behind the webhook
+    when: "!params.bypass"
+    gate: ${vars.hook.name} refuses requests. Restart ${vars.hook.namespace}/${vars.hook.deployment}?
+    action: kubernetes.rollout
+    with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
+    undo: { none: A restart cannot be taken back. }
+  - id: mend
+    when: params.bypass
+    gate: Let requests pass unchecked for up to ${params.period}? Policies or sidecars of ${vars.hook.name} do not apply then.
+    on-failure: undo                      # a held run would keep the bypass open
+    steps:
+      - id: openValidating
+        title: Ignore failures of the validating webhook
+        when: vars.hook.validating != ""
+        action: kubernetes.apply
+        with: { kind: ValidatingWebhookConfiguration, name: "${vars.hook.validating}", force: true,
+                manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Ignore }] } }
+        undo: { none: The policy Fail is set again at the end in any case. }
+      - id: openMutating
+        title: Ignore failures of the mutating webhook
+        when: vars.hook.mutating != ""
+        action: kubernetes.apply
+        with: { kind: MutatingWebhookConfiguration, name: "${vars.hook.mutating}", force: true,
+                manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Ignore }] } }
+        undo: { none: The policy Fail is set again at the end in any case. }
+      - id: restart
+        title: Restart the Deployment behind the webhook
+        when: vars.restart
+        action: kubernetes.rollout
+        with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
+        undo: { none: A restart cannot be taken back. }
+      - id: work
+        ask:
+          text: ${vars.hook.name} is bypassed for ${params.period}. Answer when it works again, to end that early.
+          who: ["@owner"]
+          within: ${params.period}
+        on-timeout: continue
+    finally:
+      - id: closeValidating
+        title: Enforce the validating webhook again
+        when: vars.hook.validating != ""
+        action: kubernetes.apply
+        with: { kind: ValidatingWebhookConfiguration, name: "${vars.hook.validating}", force: true,
+                manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Fail }] } }
+      - id: closeMutating
+        title: Enforce the mutating webhook again
+        when: vars.hook.mutating != ""
+        action: kubernetes.apply
+        with: { kind: MutatingWebhookConfiguration, name: "${vars.hook.mutating}", force: true,
+                manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Fail }] } }
+
+verify:
+  - id: passed
+    when: params.bypass
+    action: kubernetes.list
+    with: { kind: Pod, limit: 5000 }
+    keep: { count: size(result.items) }
+    evidence: The pods after the bypass
+    on-failure: continue
+  - id: serves
+    title: The Deployment behind the webhook has rolled out
+    when: vars.hook.deployment != ""
+    action: kubernetes.get
+    with: { kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
+    until: result.ready && result.readyReplicas > 0
+    every: 10s
+    within: 10m
+  - id: mended
+    finish:
+      outcome: done
+      message: ${vars.hook.name} is enforced. Try what it had refused. After a bypass, review what was made since ${run.started}.

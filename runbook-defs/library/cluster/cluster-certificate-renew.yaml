@@ -1,0 +1,121 @@
+runbook: cluster-certificate-renew
+title: Renew a certificate that ends or has ended
+category: cluster
+owner: "@platform-sre"
+summary: >-
+  If people agree, has cert-manager issue a certificate anew, or approves a kubelet's request for its serving certificate
+  if that names only what EC2 knows of the node. Neither can be taken back. For ACM it says what renewal lacks, and
+  changes nothing. Restarting what does not load a new certificate is left to a person. The certificates of the
+  API server and etcd of EKS are AWS's: use eks-api-unreachable.
+symptoms: [x509 certificate has expired, certificate expires soon, kubectl logs fails with a TLS error]
+target: cluster
+lock: certificate/${params.certificate}
+premise:                                  # checked again after approval; if false, the run ends
+  - certificate-due: { certificate: "${params.certificate}" }
+parameters:
+  certificate:
+    type: string
+    pattern: (Node|[-a-z0-9]+)/[-a-z0-9.]+|arn:[-a-z]+:acm:[-a-z0-9]+:[0-9]{12}:certificate/[-0-9a-f]+
+    description: NAMESPACE/NAME of cert-manager, Node/NAME for a kubelet, or an ARN of ACM
+  host: { type: name, optional: true, description: Must serve the new certificate of cert-manager on port 443 }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["CertManagerCertExpirySoon", "CertManagerCertNotReady"]
+    target: ${alert.labels.cluster}
+    with: { certificate: "${alert.labels.?exported_namespace.orValue(alert.labels.namespace)}/${alert.labels.name}" }
+    start: propose
+  - source: alertmanager
+    when: alert.name in ["KubeletServerCertificateExpiration", "KubeletServerCertificateRenewalErrors"]
+    target: ${alert.labels.cluster}
+    with: { certificate: "Node/${alert.labels.node}" }
+    start: propose
+  - source: eventbridge
+    when: alert.name in ["ACM Certificate Approaching Expiration", "ACM Certificate Expired"]
+    target: ${alert.account}
+    with: { certificate: "${alert.resources[0]}" }
+
+preflight:
+  - { id: ofAcm, when: params.certificate.startsWith("arn:"), run: acm-finding, with: { arn: "${params.certificate}" } }
+  - { id: it, run: certificate-state, with: { certificate: "${params.certificate}" } }
+  - set: { place: params.certificate.split("/"), kubelet: params.certificate.startsWith("Node/") }
+  - id: well
+    when: "!steps.it.due"
+    finish:
+      outcome: no-action
+      message: >-
+        ${params.certificate} is not due, and no request waits (end: ${listed(steps.it.ends, "unknown")}). If clients see an old
+        certificate, restart what serves it.
+  - when: vars.kubelet
+    steps:
+      - { id: node, action: kubernetes.get, with: { kind: Node, name: "${vars.place[1]}" } }
+      - id: onEc2
+        assert: steps.node.instanceId != ""
+        message: ${vars.place[1]} is no EC2 instance, so a person has to check the names in ${steps.it.request}.
+      - id: instance                      # not the node's own addresses: its kubelet writes those
+        action: aws.call
+        with: { service: ec2, operation: DescribeInstances, params: { instanceIds: ["${steps.node.instanceId}"] } }
+        keep:
+          names: >-
+            distinct(flatten(flatten(result.reservations.map(r, r.instances)).map(i, [i.privateDnsName, i.publicDnsName,
+            i.privateIpAddress, i.publicIpAddress, i.ipv6Address]
+            + i.networkInterfaces.map(n, n.privateIpAddress)))).filter(n, n != "")
+
+decide:
+  - id: underWay
+    when: steps.it.issuing
+    finish:
+      outcome: handed-over
+      message: >-
+        cert-manager is issuing ${params.certificate} already (end: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}. Asking again
+        would not help. Look at its Challenges and its issuer: cmctl status certificate -n ${vars.place.join(" ")}
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.certificate} is overdue (end: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}${steps.it.request}. It would have
+        cert-manager renew it, or for a node approve that request. Look at why that did not happen by itself.
+
+protect:
+  - id: before
+    action: kubernetes.events
+    with: { name: "${vars.place[1]}", since: 1d }
+    keep: { count: result.count }
+    evidence: Events of the certificate or node
+
+act:
+  - id: renew
+    title: Have cert-manager issue the certificate
+    when: "!vars.kubelet"
+    gate: Issue ${params.certificate} anew? It counts against the rate limits of its issuer.
+    action: certmanager.renew
+    with: { namespace: "${vars.place[0]}", certificate: "${vars.place[1]}" }
+  - id: approve
+    title: Approve the kubelet's request
+    when: vars.kubelet
+    gate: Give the kubelet of ${vars.place[1]} a serving certificate?
+    action: kubernetes.csr-decide
+    with:
+      request: ${steps.it.request}
+      decision: approve
+      signer: kubernetes.io/kubelet-serving
+      requester: system:node:${vars.place[1]}
+      names: ${["system:node:" + vars.place[1]] + steps.instance.names.orValue([])}
+
+verify:
+  - id: signed
+    title: The request is signed
+    when: vars.kubelet
+    action: kubernetes.get
+    with: { apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, name: "${steps.it.request}" }
+    keep: { signed: result.?status.?certificate.hasValue() }
+    until: result.signed
+    every: 5s
+    within: 5m
+  - id: served
+    title: The host shows the new certificate
+    when: params.host.hasValue() && steps.renew.notAfter.orValue("") != ""
+    action: tls.inspect
+    with: { host: "${params.host.value()}" }
+    until: result.notAfter >= timestamp(steps.renew.notAfter.value())
+    within: 10m

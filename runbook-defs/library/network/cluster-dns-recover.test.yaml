@@ -1,0 +1,50 @@
+test: cluster-dns-recover
+given:
+  target: { name: prod-a }
+  params: { steady: 5s }
+  answers:
+    kubernetes.workload: { selector: k8s-app=kube-dns, desired: 2, available: 2, done: true, rolls: true, kept: 1, needed: 1 }
+    bad: { found: true, value: 12.5 }
+    log: {}
+    before: { data: { Corefile: old } }
+    first: { found: true }
+    low: { found: true, value: 0.1 }
+  people: [{ at: mend, by: hanako, approve: true }]
+cases:
+  - name: diagnose says how many answers fail
+    mode: diagnose
+    params: { busy: true }
+    people: []
+    expect: { outcome: done, ran: [], message: "slow: 12 %. It would scale it to 4" }
+  - name: what nothing explains is restarted
+    expect: { outcome: done, ran: [restart] }
+  - name: an undo takes Corefile and replicas back
+    params: { busy: true, corefile: new }
+    answers: { ready: { error: denied } }
+    more-people: [{ at: healthy/ready, by: taro, choose: undo, reason: worse }]
+    expect:
+      ran: [restore, grow, restart]
+      undone: [grow, restore]
+      inputs: { restore/undo/unrestore: { patch: { data: { Corefile: old } } }, grow/undo/shrink: { replicas: 2 } }
+  - name: a broken Corefile is not restarted into
+    answers: { log: { containers: [{ text: "/etc/coredns/Corefile:4 - Error during parsing" }] } }
+    people: []
+    expect: { outcome: handed-over, ran: [], message: Error during parsing }
+  - name: a silent upstream is left to a person
+    answers: { log: { containers: [{ text: "[ERROR] plugin/errors: read udp 10.0.1.9:4711->10.0.0.2:53: i/o timeout" }] } }
+    people: []
+    expect: { outcome: handed-over, ran: [], message: "10.0.0.2:53" }
+  - name: a DNS that is well is left alone
+    answers: { bad: { found: true } }
+    people: []
+    expect: { outcome: no-action, ran: [] }
+  - name: it recovers while people think
+    answers: { dns-fails/latest/bad: [{ found: true, value: 12.5 }, { found: true }] }
+    expect: { outcome: no-action, ran: [], message: well again }
+  - name: a restart that would leave no pod is refused
+    answers: { workload-may-roll/current: { rolls: true, available: 1, kept: 0, needed: 1 } }
+    more-people: [{ at: restart, by: taro, choose: abort, reason: too few }]
+    expect: { outcome: aborted, ran: [] }
+  - name: latency counts as overload
+    alert: { name: CoreDNSLatencyHigh, labels: { cluster: prod-a } }
+    expect: { starts: { params: { busy: true } } }

@@ -1,0 +1,123 @@
+runbook: cluster-dns-recover
+title: Get the DNS of a cluster back
+category: network
+owner: "@platform-sre"
+summary: >-
+  Reads the pods, logs and error rate of CoreDNS. If people agree, it puts back the Corefile that you give, adds
+  replicas where there are too few, or else restarts the pods. The cluster needs "may-change: [kube-system]".
+  It verifies by the pods and by Prometheus, and makes no lookup itself. The upstream resolver, security groups and
+  kube-proxy are left to a person. An EKS add-on takes both changes back at its next update: put them into its configuration.
+symptoms: [names do not resolve in pods, no such host, SERVFAIL, DNS lookups time out, CoreDNS crashes]
+target: cluster
+max-duration: 30m
+lock: workload/kube-system/Deployment/coredns
+premise: [dns-fails]                      # checked again after approval; if false, the run ends
+parameters:
+  busy: { type: bool, default: false, description: It is overloaded; double the replicas }
+  corefile: { type: text, default: "", max: 8000, description: The last Corefile that worked; empty leaves it }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long it must stay healthy }
+triggers:
+  - source: alertmanager
+    when: >-
+      alert.name in ["CoreDNSDown", "CoreDNSErrorsHigh", "CoreDNSLatencyHigh", "CoreDNSForwardErrorsHigh",
+      "CoreDNSForwardLatencyHigh", "CorednsPanicCount"]
+    target: ${alert.labels.cluster}
+    with: { busy: '${alert.name == "CoreDNSLatencyHigh"}' }
+    start: propose
+
+preflight:
+  - { id: dns, run: dns-state }
+  - set: { pods: steps.dns.pods }
+  - id: well
+    when: steps.dns.well
+    finish:
+      outcome: no-action
+      message: CoreDNS answers well. If some pods get no answer, look at their node's kube-proxy, and at what blocks port 53.
+  - id: log
+    action: kubernetes.logs
+    with: { namespace: kube-system, selector: "${vars.pods.selector}", lines: 30 }
+    keep:
+      corefile: >-
+        flatten(result.containers.map(c, c.text.split("\n"))).filter(l, l.matches("Corefile:[0-9]|plugin/loop: Loop"))[?0].orValue("")
+      upstream: >-
+        flatten(result.containers.map(c, c.text.split("\n"))).filter(l, l.matches("read (udp|tcp) .*timeout"))[?0].orValue("")
+    on-failure: continue
+
+decide:
+  - set:
+      wanted: >-
+        params.busy || vars.pods.fault.ended == "OOMKilled" || vars.pods.desired < 2
+        ? max([2, vars.pods.desired, min([20, vars.pods.desired * 2])]) : vars.pods.desired
+  - set: { scale: vars.wanted > vars.pods.desired }
+  - id: badCorefile
+    when: steps.log.corefile.orValue("") != "" && params.corefile == ""
+    finish:
+      outcome: handed-over
+      message: >-
+        CoreDNS cannot use its Corefile: ${steps.log.corefile.orValue("")}. A restart would end the pods that still answer.
+        Start again with "corefile".
+  - id: upstream
+    when: steps.log.upstream.orValue("") != "" && vars.pods.failing == 0 && !vars.scale && params.corefile == ""
+    finish:
+      outcome: handed-over
+      message: >-
+        The resolver behind CoreDNS does not answer: ${steps.log.upstream.orValue("")}. Look at the rules of Route 53
+        Resolver and at network ACLs. If linklocal_allowance_exceeded grows on its nodes, start again with "busy".
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.pods.available} of ${vars.pods.desired} pods of CoreDNS are available. Answers that fail or are slow:
+        ${listed(steps.dns.percent, "not measured")}. It would scale it to ${vars.wanted}, or restart it if it has that many.
+        Look at its last release, at ${vars.pods.release.at}; eks-addon-recover takes an add-on's version back.
+
+protect:
+  - id: before
+    action: kubernetes.get
+    with: { apiVersion: v1, kind: ConfigMap, namespace: kube-system, name: coredns }
+    keep: { corefile: 'string(result.?data.?Corefile.orValue(""))' }
+    evidence: The Corefile before any change
+
+act:
+  - id: mend
+    gate: >-
+      Change CoreDNS, on which every pod depends? ${vars.pods.available} of ${vars.pods.desired} of its pods are available.
+    steps:
+      - id: restore
+        title: Put the Corefile back
+        when: params.corefile != ""
+        action: kubernetes.patch
+        with: { kind: ConfigMap, namespace: kube-system, name: coredns, patch: { data: { Corefile: "${params.corefile}" } } }
+        undo:
+          - id: unrestore
+            title: Set the Corefile from before the run
+            action: kubernetes.patch
+            with: { kind: ConfigMap, namespace: kube-system, name: coredns,
+                    patch: { data: { Corefile: "${steps.before.corefile}" } } }
+      - id: grow
+        title: Scale CoreDNS to ${vars.wanted}
+        when: vars.scale
+        action: kubernetes.scale
+        with: { kind: Deployment, namespace: kube-system, name: coredns, from: "${vars.pods.desired}", replicas: "${vars.wanted}" }
+        undo:
+          - id: shrink
+            title: Scale CoreDNS back, but never to none
+            action: kubernetes.scale
+            with: { kind: Deployment, namespace: kube-system, name: coredns, replicas: "${max([1, vars.pods.desired])}" }
+      - id: restart
+        title: Restart CoreDNS
+        when: "!vars.scale || params.corefile != ''"
+        guards:                           # EKS lets one of two pods go, which its budget allows
+          - workload-may-roll: { namespace: kube-system, workload: Deployment/coredns, revision: "${vars.pods.release.revision}" }
+        action: kubernetes.rollout
+        with: { op: restart, kind: Deployment, namespace: kube-system, name: coredns }
+        undo: { none: A restart cannot be taken back. }
+
+verify:
+  - { id: healthy, run: workload-healthy, with: { namespace: kube-system, workload: Deployment/coredns, steady: "${params.steady}" } }
+  - { id: answers, run: metric-stays-low, with: { query: "${steps.dns.query}", below: 1.0, steady: "${params.steady}" } }
+  - id: mended
+    finish:
+      outcome: done
+      message: The pods of CoreDNS are healthy. Try a lookup from a pod, above all if Prometheus has no metrics of CoreDNS.

@@ -1,0 +1,20 @@
+texts: ja
+title: Pod 用の IP アドレスの確保
+summary: クラスターのサブネットの空きアドレスを調べます。承認後に、VPC CNI が 1 時間以上未アタッチのまま残したネットワークインターフェイスを最大 20 個削除します。アドオンに独自の設定がなければ、各ノードの予備をインターフェイス 1 個分から 2 アドレスに減らします。この設定は残ります。サブネットや CIDR の追加・プレフィックス委任・Pod 用セキュリティグループの上限は対処を示し、手動で対応します。
+symptoms.1: コンテナに IP アドレスを割り当てられない
+symptoms.2: サブネットの IP アドレスが枯渇した
+symptoms.3: InsufficientFreeAddresses が報告される
+symptoms.4: ENI の上限に達した
+parameters.spare: ノードの予備アドレスも減らす
+named.message: tasuki.yml で ${target.name} の eks-name を設定してください。
+well.message: アドレスが不足しているサブネットはありません（${steps.it.free}）。Pod にアドレスが付かない場合は aws-node のログを確認してください。ノードの Pod 数がインターフェイスの上限を超えているか、プレフィックス用の連続した 16 個の空きがない可能性があります。セキュリティグループ付きの Pod で vpc.amazonaws.com/pod-eni が足りない場合は、ブランチインターフェイス対応のノードを追加してください。
+byHand.message: '空きアドレス: ${steps.it.free}。残されたインターフェイスはなく、CNI は独自の設定です。そこに WARM_IP_TARGET を設定するか、VPC に 100.64.0.0/10 の CIDR と kubernetes.io/role/cni タグ付きのサブネットを追加してください。'
+finding.message: '空きアドレス: ${steps.it.free}。実行すると、残された ${size(steps.it.leaked)} 個のインターフェイスを削除し、CNI に独自の設定がなければノードの予備アドレスを減らします。応急処置なので、CIDR とサブネットの追加を検討してください。'
+before.evidence: 枯渇したサブネットのアドレスの使用元
+leaked.gate: どこにもアタッチされていない VPC CNI のネットワークインターフェイス ${size(steps.it.leaked)} 個を削除しますか？
+delete.title: ${eni} を削除
+delete.undo: CNI が必要に応じてインターフェイスを作成します。
+trim.title: ノードの予備アドレスを減らす
+trim.gate: 各ノードの予備アドレスを 2 個にしますか？全ノードで aws-node が再起動し、Pod の一斉起動は遅くなります。
+untrim.title: アドオンの設定を既定に戻す
+freed.title: 枯渇していたサブネットに 16 個の空きがあることを確認

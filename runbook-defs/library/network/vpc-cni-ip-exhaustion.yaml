@@ -1,0 +1,111 @@
+runbook: vpc-cni-ip-exhaustion
+title: Free IP addresses for pods
+category: network
+owner: "@platform-sre"
+summary: >-
+  Reads the free addresses of the cluster's subnets. If people agree, deletes up to twenty network interfaces that the
+  VPC CNI left unattached over an hour ago, and, if the add-on has no configuration of its own, has each node keep two
+  spare addresses in place of a whole interface. That setting stays. New subnets, a second CIDR, prefix delegation and the
+  limits of security groups for pods are named and left to a person.
+symptoms: [failed to assign an IP address to container, subnet has no free addresses, InsufficientFreeAddresses, ENI limit]
+target: cluster
+max-duration: 3h
+lock: addon/vpc-cni
+premise: [cni-short]                      # checked again after approval; if false, the run ends
+parameters:
+  spare: { type: bool, default: true, description: Also lower the spare addresses of nodes }
+triggers:
+  - { source: alertmanager, when: alert.name == "EksAvailableIPs", target: "${alert.labels.cluster}", start: propose }
+
+preflight:
+  - id: named
+    assert: target.eks != ""
+    message: Give ${target.name} its eks-name in tasuki.yml.
+  - { id: it, run: cni-state }
+  - id: addon
+    action: aws.call
+    with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: vpc-cni } }
+    keep: { version: result.addon.addonVersion, plain: 'result.addon.configurationValues.trim() in ["", "{}"]' }
+    on-failure: continue                  # it may have been installed by hand
+
+decide:
+  - set: { trim: params.spare && steps.addon.plain.orValue(false) }
+  - id: well
+    when: size(steps.it.full) == 0
+    finish:
+      outcome: no-action
+      message: >-
+        No subnet is short of addresses (${steps.it.free}). If pods get none, look at the log of aws-node: their node may have
+        more pods than its interfaces carry, or no block of 16 may be free for a prefix. If pods with security groups lack
+        vpc.amazonaws.com/pod-eni, add nodes of a type that has branch interfaces.
+  - id: byHand
+    when: size(steps.it.leaked) == 0 && !vars.trim
+    finish:
+      outcome: handed-over
+      message: >-
+        Free addresses: ${steps.it.free}. No interface was left behind, and the settings of the CNI are yours. Set
+        WARM_IP_TARGET there, or add a CIDR from 100.64.0.0/10 to the VPC, with subnets tagged kubernetes.io/role/cni.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Free addresses: ${steps.it.free}. It would delete ${size(steps.it.leaked)} interfaces that were left behind, and lower
+        the spare addresses of nodes unless the CNI has settings of yours. That buys time: look at adding a CIDR and subnets.
+
+protect:
+  - id: before
+    action: aws.call
+    with: { service: ec2, operation: DescribeNetworkInterfaces, limit: 1000,
+            params: { filters: [{ name: subnet-id, values: "${steps.it.full}" }] } }
+    keep: { count: size(result.networkInterfaces) }
+    evidence: Who had the addresses of the full subnets
+
+act:
+  - id: leaked
+    when: size(steps.it.leaked) > 0
+    gate: Delete ${size(steps.it.leaked)} network interfaces of the VPC CNI that are attached to nothing?
+    foreach: { in: steps.it.leaked, as: eni, max: 20 }
+    steps:
+      - id: delete
+        title: Delete ${eni}
+        action: aws.call
+        with: { service: ec2, operation: DeleteNetworkInterface, params: { networkInterfaceId: "${eni}" } }
+        undo: { none: The CNI makes interfaces as it needs them. }
+  - when: vars.trim
+    steps:
+      - id: trim
+        title: Lower the spare addresses of nodes
+        gate:
+          ask: Have each node keep only two spare addresses? aws-node restarts everywhere, and a burst of pods starts more slowly.
+          on-denied: continue
+        action: aws.call
+        with:
+          service: eks
+          operation: UpdateAddon
+          params:
+            { clusterName: "${target.eks}", addonName: vpc-cni, addonVersion: "${steps.addon.version.value()}",
+              resolveConflicts: PRESERVE, configurationValues: '{"env":{"WARM_IP_TARGET":"2","MINIMUM_IP_TARGET":"10"}}' }
+        undo:
+          - id: untrim
+            title: Give the add-on its default settings again
+            action: aws.call
+            with:
+              service: eks
+              operation: UpdateAddon
+              params:
+                { clusterName: "${target.eks}", addonName: vpc-cni, addonVersion: "${steps.addon.version.value()}",
+                  resolveConflicts: PRESERVE, configurationValues: "{}" }
+      - id: trimmed
+        when: state.trim == "done"
+        run: eks-update
+        with: { update: "${steps.trim.update.id.value()}", addon: vpc-cni }
+
+verify:
+  - id: freed
+    title: The subnets that were full have 16 free addresses
+    action: aws.call
+    with: { service: ec2, operation: DescribeSubnets, params: { subnetIds: "${steps.it.full}" } }
+    keep: { least: "min(result.subnets.map(s, s.availableIpAddressCount))" }
+    until: result.least >= 16
+    within: 15m

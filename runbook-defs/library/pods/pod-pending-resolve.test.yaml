@@ -1,0 +1,59 @@
+test: pod-pending-resolve
+given:
+  target: { name: prod-a, eks: shop }
+  params: { namespace: shop }
+  answers:
+    pods: {}
+    events:
+      events: [{ message: 'forbidden: exceeded quota: compute, requested: pods=1, used: pods=3, limited: limits.memory=1Gi,pods=3' }]
+    quota: { items: [{ spec: { hard: { pods: "3", limits.memory: 2Gi } } }] }
+    scalers: { items: [{ name: api, limited: true, minReplicas: 2, maxReplicas: 5, currentReplicas: 5 }] }
+    before: {}
+    placed: { items: [{ created: now, nodeName: n1 }] }
+cases:
+  - name: diagnose names the limits that nobody has raised since
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: "refuse pods: pods=3." }
+  - name: a quota is raised, and an undo sets it back
+    answers: { placed: { error: denied } }
+    people:
+      - { at: limits, by: hanako, approve: true }
+      - { at: limits, by: taro, approve: true }
+      - { at: placed, by: taro, choose: undo, reason: no help }
+    expect:
+      undone: [limits.0/raise]
+      inputs:
+        limits.0/raise: { patch: { spec: { hard: { pods: "5" } } } }
+        limits.0/raise/undo/lower: { patch: { spec: { hard: { pods: "3" } } } }
+  - name: a node group grows no further than its maximum
+    params: { namespace: shop, nodegroup: web }
+    answers:
+      pods: { items: [{ name: api-1, phase: Pending }] }
+      events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
+      group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
+      grow: { update: { id: u1 } }
+      update: { update: { status: Successful } }
+    people: [{ at: nodes/grow, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [nodes/grow], inputs: { nodes/grow: { params: { scalingConfig: { desiredSize: 8 } } } } }
+  - name: a taint is left to a person
+    params: { namespace: shop, nodegroup: web }
+    answers:
+      pods: { items: [{ name: api-1, phase: Pending }] }
+      events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: 6 had untolerated taint. preemption no }] }
+    expect: { outcome: handed-over, ran: [], message: untolerated taint }
+  - name: an autoscaler is raised, and an undo sets it back
+    answers: { events: {}, placed: { error: denied } }
+    people: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
+    expect: { undone: [widen], inputs: { widen: { patch: { spec: { maxReplicas: 8 } } } } }
+  - name: where nothing waits nothing is done
+    answers: { events: {}, scalers: {} }
+    expect: { outcome: no-action, ran: [] }
+  - name: the load falls while people think
+    answers:
+      events: {}
+      pending-still/latest/scalers: [{ items: [{ limited: true, maxReplicas: 5, currentReplicas: 5 }] }, {}]
+    people: [{ at: widen, by: hanako, approve: true }]
+    expect: { outcome: no-action, ran: [], message: waits any more }
+  - name: an alert names its autoscaler
+    alert: { name: KubeHpaMaxedOut, labels: { cluster: prod-a, namespace: shop, horizontalpodautoscaler: api } }
+    expect: { starts: { params: { autoscaler: api } } }

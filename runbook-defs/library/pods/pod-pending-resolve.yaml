@@ -1,0 +1,118 @@
+runbook: pod-pending-resolve
+title: Make room for pods that wait
+category: pods
+owner: "@platform-sre"
+summary: >-
+  Finds out what keeps the pods of a namespace from running. If people agree, it raises a ResourceQuota that is used up,
+  else adds nodes to the managed node group that you name, else raises an autoscaler that is at its maximum: one of
+  these in a run, by at most half. The change stays; put it into Git too. Taints, affinities, cordoned nodes and
+  volumes are named and left to a person. It deletes no pod and relaxes no disruption budget.
+symptoms: [pod stays Pending, FailedScheduling, Insufficient cpu or memory, exceeded quota, HPA is at its maximum]
+target: cluster
+lock: capacity/${params.namespace}
+premise:                                  # checked again after approval; if false, the run ends
+  - pending-still: { namespace: "${params.namespace}" }
+parameters:
+  namespace: { type: name, description: Where pods wait }
+  nodegroup: { type: string, default: "", max: 63, description: The managed node group that may grow }
+  autoscaler: { type: string, default: "", max: 253, description: The HorizontalPodAutoscaler; empty for the first at its maximum }
+  percent: { type: int, default: 50, min: 1, max: 50, description: By how much to raise }
+triggers:
+  - source: alertmanager
+    when: >-
+      alert.name in ["KubePodNotReady", "KubeQuotaFullyUsed", "KubeQuotaExceeded", "KubeHpaMaxedOut",
+      "KubeHpaReplicasMismatch", "KubeDaemonSetNotScheduled"]
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", autoscaler: "${alert.labels.?horizontalpodautoscaler.orValue('')}" }
+    start: propose
+
+preflight:
+  - { id: it, run: pending-state, with: { namespace: "${params.namespace}" } }
+
+decide:
+  - set:
+      scalers: steps.it.scalers.filter(h, params.autoscaler in ["", h.name])
+      limits: steps.it.limits.map(l, l.resource + "=" + l.limit).join(", ")
+      noRoom: steps.it.scheduler.matches("Insufficient (cpu|memory)|Too many pods|no nodes available")
+  - set:                                  # more replicas help only where there is room for them
+      cause: 'vars.limits != "" ? "quota" : steps.it.waiting > 0 ? "nodes" : size(vars.scalers) > 0 ? "autoscaler" : ""'
+  - id: well
+    when: vars.cause == ""
+    finish: { outcome: no-action, message: "No pod of ${params.namespace} waits for a node, a quota or an autoscaler." }
+  - id: byHand
+    when: vars.cause == "nodes" && (!vars.noRoom || params.nodegroup == "")
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.it.waiting} pods of ${params.namespace} find no node: ${listed(steps.it.scheduler, "no reason is given")}.
+        If room lacks, start again with "nodegroup", or look at why Karpenter or the Cluster Autoscaler adds none.
+        For a volume use pvc-bind-and-mount-recover. Else look at taints, affinities, and who cordoned nodes.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        Limits of a quota that refuse pods: ${listed(vars.limits, "none")}. Pods that find no node: ${steps.it.waiting}
+        (${listed(steps.it.scheduler, "no complaint")}). Autoscalers at their maximum:
+        ${listed(vars.scalers.map(h, h.name), "none")}. It would add ${params.percent} % to the first of these.
+        Look at whether the demand is real, or a loop or a leak.
+
+protect:
+  - id: before
+    action: kubernetes.events
+    with: { namespace: "${params.namespace}", warnings: true }
+    keep: { count: result.count }
+    evidence: Why pods waited
+
+act:
+  - id: limits
+    when: vars.cause == "quota"
+    gate: Raise ${vars.limits} of the quota ${params.namespace}/${steps.it.quota} by ${params.percent} %?
+    foreach: { in: steps.it.limits, as: full }
+    steps:
+      - id: raise
+        title: Raise ${full.resource}
+        action: kubernetes.patch
+        with:
+          kind: ResourceQuota
+          namespace: ${params.namespace}
+          name: ${steps.it.quota}
+          patch:
+            spec:
+              hard:                       # rounded up to a whole core, byte or piece
+                "${full.resource}": ${string((int(quantity(full.limit) * double(100 + params.percent)) + 99) / 100)}
+        undo:
+          - id: lower
+            title: Set the limit back
+            action: kubernetes.patch
+            with: { kind: ResourceQuota, namespace: "${input.namespace}", name: "${input.name}",
+                    patch: { spec: { hard: { "${full.resource}": "${full.limit}" } } } }
+  - id: nodes
+    when: vars.cause == "nodes"
+    run: pending-add-nodes
+    with: { nodegroup: "${params.nodegroup}", percent: "${params.percent}" }
+  - id: widen
+    title: Raise the autoscaler's maximum
+    when: vars.cause == "autoscaler"
+    gate: Let ${vars.scalers[0].scales} have ${params.percent} % more pods? What it calls gets more load too.
+    action: kubernetes.patch
+    with: { kind: HorizontalPodAutoscaler, namespace: "${params.namespace}", name: "${vars.scalers[0].name}",
+            patch: { spec: { maxReplicas: "${(vars.scalers[0].maxReplicas * (100 + params.percent) + 99) / 100}" } } }
+    undo:
+      - id: narrow
+        title: Set the maximum back
+        action: kubernetes.patch
+        with: { kind: HorizontalPodAutoscaler, namespace: "${input.namespace}", name: "${input.name}",
+                patch: { spec: { maxReplicas: "${vars.scalers[0].maxReplicas}" } } }
+
+verify:
+  - id: placed
+    title: The pods that lacked are there, and each has a node
+    action: kubernetes.list
+    with: { kind: Pod, namespace: "${params.namespace}", limit: 5000 }
+    keep:
+      waiting: size(result.items.filter(p, p.phase == "Pending" && p.nodeName == ""))
+      made: result.items.exists(p, p.created >= run.started)
+    until: result.waiting == 0 && (vars.cause == "nodes" || result.made)
+    every: 10s
+    within: 25m                           # a ReplicaSet that was refused pauses for up to 17 minutes

@@ -1,0 +1,127 @@
+runbook: compromised-node-isolate
+title: Isolate a node that may be compromised
+category: security
+owner: "@platform-sre"
+summary: >-
+  If people agree, cordons the node, keeps its instance from being terminated, snapshots its volumes, takes it out of its Auto
+  Scaling group, which starts another, and cuts it off from the network. It keeps running for forensics. Its pods are not
+  drained; Kubernetes starts them elsewhere after about five minutes, from the same images. An undo opens the network again
+  when a person orders it. Memory capture, the node's IAM role, pods with security groups of their own, and terminating the
+  instance are left to a person. A Spot instance can still be taken away.
+symptoms: [EC2 node talks to a command server, malware on a worker node, kernel module injection, node is compromised]
+target: cluster
+max-duration: 12h
+premise:                                  # checked again after approval; if false, the run ends
+  - forensic-not-isolated: { node: "${params.node}" }
+parameters:
+  node: { type: name, description: Its name or instance id }
+  memory: { type: bool, default: false, description: Wait for a person to capture its memory before the network is cut }
+  lockDays: { type: int, default: 0, min: 0, max: 3650, description: For how many days nobody can delete the snapshots }
+triggers:
+  - source: guardduty
+    when: alert.name.matches(":(EC2|Runtime)/") && alert.labels.instanceId != "" && alert.labels.?pod.orValue("") == ""
+    target: ${alert.account}
+    with: { node: "${alert.labels.instanceId}" }
+    start: propose
+  - source: falco
+    when: alert.name in ["Linux Kernel Module Injection Detected", "Netcat/Socat Remote Code Execution on Host"]
+    target: ${alert.cluster}
+    with: { node: "${alert.labels.node}" }
+    start: propose
+
+preflight:
+  - { id: it, run: forensic-state, with: { node: "${params.node}" } }
+  - set: { id: steps.it.id, incident: 'run.incident != "" ? run.incident : "run-" + string(int(run.started))' }
+  - id: done
+    when: steps.it.instance.isolated
+    finish: { outcome: no-action, message: "${vars.id} is isolated already." }
+  - id: pods
+    action: kubernetes.list
+    with: { kind: Pod, fields: "spec.nodeName=${steps.it.node}", labelKeys: [app.kubernetes.io/part-of] }
+    evidence: The pods of the suspect node
+    keep:
+      count: size(result.items)
+      namespaces: distinct(result.items.map(p, p.namespace))
+      own: result.items.exists(p, "tasuki" in [p.namespace, p.labels[?"app.kubernetes.io/part-of"].orValue("")])
+  - id: member
+    action: aws.call
+    with: { service: autoscaling, operation: DescribeAutoScalingInstances, params: { instanceIds: ["${vars.id}"] } }
+    keep: { group: 'result.autoScalingInstances[?0].autoScalingGroupName.orValue("")' }
+  - id: protection
+    action: aws.call
+    with: { service: ec2, operation: DescribeInstanceAttribute, params: { instanceId: "${vars.id}", attribute: disableApiTermination } }
+    keep: { set: result.disableApiTermination.value }
+
+decide:
+  - id: notOurs
+    assert: "!steps.pods.own"
+    message: Tasuki itself runs on ${steps.it.node}. Treat its keys as stolen, and isolate the node by hand.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.id} is the node ${steps.it.node}, with ${steps.pods.count} pods. It would snapshot it and cut it off. An intruder
+        there has the Secrets of those pods (namespaces: ${listed(steps.pods.namespaces, "none")}) and the node's role
+        (${listed(steps.it.instance.profile, "none")}). Look at whether it was somebody's own work.
+
+act:
+  - id: contain
+    gate: >-
+      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${steps.pods.count} pods stop serving at once, whatever their
+      disruption budgets say, and their volumes stay attached to it.
+    lock: node/${steps.it.node}
+    guards: [nodes-mostly-ready]
+    steps:
+      - { id: cordon, title: Cordon the node, action: kubernetes.cordon, with: { node: "${steps.it.node}" } }
+      - id: keep                          # else Karpenter or node repair ends it once it is NotReady
+        title: Protect the instance from termination
+        when: "!steps.it.instance.spot && !steps.protection.set"
+        action: aws.call
+        with: { service: ec2, operation: ModifyInstanceAttribute,
+                params: { instanceId: "${vars.id}", disableApiTermination: { value: true } } }
+        undo:
+          - id: unkeep
+            title: Lift the protection
+            action: aws.call
+            with: { service: ec2, operation: ModifyInstanceAttribute,
+                    params: { instanceId: "${vars.id}", disableApiTermination: { value: false } } }
+      - id: disks
+        title: Snapshot its volumes
+        action: aws.ec2.snapshot-set
+        with: { instanceId: "${vars.id}", incident: "${vars.incident}", lockDays: "${params.lockDays}", awaitCompletion: false }
+      - id: detach                        # a group terminates in spite of the protection
+        title: Take the instance out of its group
+        when: steps.member.group != ""
+        action: aws.call
+        with:
+          service: autoscaling
+          operation: DetachInstances
+          params: { autoScalingGroupName: "${steps.member.group}", instanceIds: ["${vars.id}"], shouldDecrementDesiredCapacity: false }
+        undo: { none: "The group has started another. Drain and terminate this one by hand." }
+      - id: capture
+        when: params.memory
+        action: people.task
+        with: { text: "Capture the memory of ${vars.id} now. The network is cut when you are done.", who: ["@owner"], proof: true }
+        undo: { none: The capture stays as evidence. }
+      - id: isolate
+        title: Cut the instance off, and end its connections
+        action: aws.ec2.isolate-instance
+        with: { instanceId: "${vars.id}", cutConnections: true }
+
+verify:
+  - id: alone
+    title: Each interface has only the group that allows nothing
+    action: aws.call
+    with: { service: ec2, operation: DescribeNetworkInterfaces,
+            params: { filters: [{ name: attachment.instance-id, values: ["${vars.id}"] }] } }
+    keep: { open: 'size(result.networkInterfaces.filter(n, n.groups.exists(g, !g.groupName.startsWith("tasuki-isolation-"))))' }
+    until: result.open == 0
+    every: 5s
+    within: 5m
+  - id: contained
+    finish:
+      outcome: done
+      message: >-
+        ${vars.id} is isolated, and will turn NotReady: approve no node-replace for it. Its credentials still work elsewhere: use
+        compromised-identity-contain for its role, and rotate the Secrets of its pods in ${listed(steps.pods.namespaces, "no namespace")}.

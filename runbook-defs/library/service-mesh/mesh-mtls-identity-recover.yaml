@@ -1,0 +1,107 @@
+runbook: mesh-mtls-identity-recover
+title: Mend mTLS between the services of a mesh
+category: service-mesh
+owner: "@platform-sre"
+summary: >-
+  For Istio, if people agree, corrects DestinationRules that switch TLS off towards a namespace that demands it, or with
+  "relaxFor" lets that namespace accept plain text for a while. For Istio and Linkerd it reads when the mesh's own certificates
+  end. Renewing an issuer goes to cluster-certificate-renew, and stale proxies to mesh-traffic-recover. Rotating a root, and
+  settings for single workloads or ports, are left to a person. AWS App Mesh was shut down in September 2026, and is not served.
+symptoms: [mTLS handshake fails, connection reset after PeerAuthentication STRICT, CERTIFICATE_VERIFY_FAILED in Envoy,
+           trust anchor expires]
+target: cluster
+lock: mtls/${params.namespace}
+premise:                                  # checked again after approval; if false, the run ends
+  - mtls-strict: { namespace: "${params.namespace}", root: "${params.root}", relax: "${params.relaxFor.hasValue()}" }
+parameters:
+  namespace: { type: name, description: That of the servers that cannot be reached }
+  root: { type: name, default: istio-system, description: Istio's root namespace }
+  relaxFor: { type: duration, optional: true, min: 5s, max: 2h, description: Accept plain text for so long }
+triggers:                                 # it only diagnoses
+  - source: alertmanager
+    when: >-
+      alert.name == "CertManagerCertExpirySoon"
+      && alert.labels.?exported_namespace.orValue(alert.labels.namespace) in ["istio-system", "linkerd"]
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.?exported_namespace.orValue(alert.labels.namespace)}" }
+
+preflight:
+  - { id: it, run: mtls-state, with: { namespace: "${params.namespace}", root: "${params.root}" } }
+  - id: ends
+    title: Hours until the first certificate of the mesh ends
+    action: prometheus.query
+    with:
+      query: >-
+        (min(citadel_server_root_cert_expiry_timestamp > 0 or issuer_cert_ttl_seconds + time()
+        or label_replace(citadel_server_cert_chain_expiry_timestamp > 0, "of", "chain", "", "")) - time()) / 3600
+    on-failure: continue
+    timeout: 30s
+
+decide:
+  - set: { relax: params.relaxFor.hasValue() && steps.it.strict }
+  - id: expires
+    when: steps.ends.found.orValue(false) && steps.ends.value.orValue(0.0) < 24.0 && !vars.relax && size(steps.it.conflicts) == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        A root or issuer of the mesh has ${int(steps.ends.value.orValue(0.0))} hours left. Renew an issuer of cert-manager with
+        cluster-certificate-renew. For a root: add the new one to the trusted ones, restart all proxies, issue from it, and only
+        then remove the old one. If it has ended, replace both at once and restart everything.
+  - id: well
+    when: "!vars.relax && size(steps.it.conflicts) == 0"
+    finish:
+      outcome: no-action
+      message: >-
+        No DestinationRule of ${params.namespace} contradicts its policy. If it is STRICT and callers lack a sidecar, give "relaxFor"
+        while they get one. Else look at the clocks of the nodes, at rules in the callers' namespaces, and at
+        istioctl proxy-config secret or linkerd check --proxy.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.namespace} demands mTLS. Rules that make callers send plain text: ${listed(steps.it.conflicts, "none")}. It would set
+        them to ISTIO_MUTUAL, and accept plain text only if you gave "relaxFor". Look at who changed the policy or the rules.
+
+protect:
+  - id: before
+    action: kubernetes.list
+    with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}" }
+    keep: { count: size(result.items) }
+    evidence: The policies of the namespace before any change
+
+act:
+  - when: size(steps.it.conflicts) > 0
+    steps:
+      - id: conflicts
+        gate: Have callers use mTLS by ${steps.it.conflicts.join(", ")}? A server without a sidecar cannot answer that.
+        foreach: { in: steps.it.conflicts, as: rule, max: 20 }
+        steps:
+          - id: mutual
+            title: Set ${rule} to ISTIO_MUTUAL
+            action: kubernetes.patch
+            with: { apiVersion: networking.istio.io/v1, kind: DestinationRule, namespace: "${params.namespace}", name: "${rule}",
+                    patch: { spec: { trafficPolicy: { tls: { mode: ISTIO_MUTUAL } } } } }
+            undo:
+              - id: plain
+                title: Set ${rule} to DISABLE again
+                action: kubernetes.patch
+                with: { apiVersion: networking.istio.io/v1, kind: DestinationRule, namespace: "${input.namespace}",
+                        name: "${input.name}", patch: { spec: { trafficPolicy: { tls: { mode: DISABLE } } } } }
+      - id: stays
+        title: Nothing sets the rules back
+        action: kubernetes.list
+        with: { apiVersion: networking.istio.io/v1, kind: DestinationRule, namespace: "${params.namespace}" }
+        keep: { plain: 'result.items.exists(r, r.metadata.name in steps.it.conflicts && r.spec.trafficPolicy.tls.mode == "DISABLE")' }
+        until: "!result.plain"
+        every: 5s
+        stable: 10s
+        within: 2m
+  - id: relax
+    when: vars.relax
+    run: mtls-relax
+    with: { namespace: "${params.namespace}", policy: "${steps.it.policy}", mode: "${steps.it.mode}", period: "${params.relaxFor.value()}" }
+  - id: mended
+    finish:
+      outcome: done
+      message: ${params.namespace} demands mTLS, and no rule of it contradicts that. Try a request, and put corrected rules into Git.

@@ -1,0 +1,58 @@
+block: claim-replace
+title: Put a claim from a VolumeSnapshot in the place of another, whose volume is kept
+parameters:
+  namespace: { type: name, description: Its namespace }
+  claim: { type: name, description: Its name }
+  uid: { type: string, description: UID of the present claim }
+  volume: { type: string, description: Its PersistentVolume }
+  like: { type: text, max: 8000, description: "Its class, mode, size and access modes, with spaces between" }
+  snapshot: { type: name, description: The VolumeSnapshot }
+  bytes: { type: int, description: Size of the new claim }
+steps:
+  - set: { like: params.like.split(" ") }
+  - id: retain
+    title: Keep the old volume when its claim goes
+    action: kubernetes.patch
+    with: { kind: PersistentVolume, name: "${params.volume}", patch: { spec: { persistentVolumeReclaimPolicy: Retain } } }
+    undo: { none: A volume that is retained loses nothing. }
+  - id: remove
+    title: Delete the old claim
+    action: kubernetes.delete
+    with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}", uid: "${params.uid}" }
+    undo:
+      - id: free
+        title: Let the old volume be bound again
+        action: kubernetes.patch
+        with: { kind: PersistentVolume, name: "${params.volume}", patch: { spec: { claimRef: { uid: "", resourceVersion: "" } } } }
+      - id: rebind
+        title: Make a claim for the old volume
+        action: kubernetes.apply
+        with:
+          kind: PersistentVolumeClaim
+          namespace: ${params.namespace}
+          name: ${params.claim}
+          manifest:
+            spec:
+              { volumeName: "${params.volume}", storageClassName: "${vars.like[0]}", volumeMode: "${vars.like[1]}",
+                resources: { requests: { storage: "${vars.like[2]}" } }, accessModes: '${vars.like[3].split(",")}' }
+  - { id: removed, assert: steps.remove.gone, message: "Something still uses ${params.claim}.", on-failure: hold }
+  - id: create
+    title: Make the claim anew from the snapshot
+    action: kubernetes.apply
+    with:
+      kind: PersistentVolumeClaim
+      namespace: ${params.namespace}
+      name: ${params.claim}
+      manifest:
+        spec:
+          { dataSource: { apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: "${params.snapshot}" },
+            storageClassName: "${vars.like[0]}", volumeMode: "${vars.like[1]}", accessModes: '${vars.like[3].split(",")}',
+            resources: { requests: { storage: "${string(params.bytes)}" } } }
+    undo:
+      - id: discard
+        title: Delete the restored claim, with what was written to it
+        when: steps.create.uid.hasValue()
+        action: kubernetes.delete
+        with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}",
+                uid: "${steps.create.uid.value()}", within: 4m }
+      - { id: discarded, assert: steps.discard.gone.orValue(true), message: "Something still uses ${params.claim}." }

@@ -1,0 +1,2 @@
+texts: ja
+title: CoreDNS の Pod と応答状況の確認

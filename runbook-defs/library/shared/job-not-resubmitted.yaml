@@ -1,0 +1,15 @@
+guard: job-not-resubmitted
+title: Nobody has submitted the job of AWS Batch again
+parameters:
+  job: { type: string, description: Its id }
+  region: { type: string, description: Empty for the target's region }
+steps:
+  - id: failed
+    action: aws.call
+    with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${params.job}"] } }
+    keep: { queue: 'result.jobs[?0].jobQueue.orValue("")' }
+  - id: reruns
+    action: aws.call
+    with: { service: batch, operation: ListJobs, region: "${params.region}",
+            params: { jobQueue: "${steps.failed.queue}", filters: [{ name: JOB_NAME, values: ["rerun-${params.job}"] }] } }
+  - { id: first, assert: size(steps.reruns.jobSummaryList) == 0, message: "It was submitted again already, as rerun-${params.job}." }

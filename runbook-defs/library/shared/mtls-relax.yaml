@@ -1,0 +1,48 @@
+block: mtls-relax
+title: Let a namespace accept plain text for a while
+summary: Asks, sets PERMISSIVE, and takes that back when people are done, when the time is over, or when the run is undone.
+parameters:
+  namespace: { type: name, description: That of the servers }
+  policy: { type: string, description: Its own PeerAuthentication; empty if it has none }
+  mode: { type: string, description: The mode of that }
+  period: { type: duration, min: 5s, max: 2h, description: For how long at most }
+steps:
+  - id: window
+    gate: >-
+      Let ${params.namespace} accept plain text for up to ${params.period}? Such callers have no identity, so rules that
+      allow by identity still refuse them.
+    on-failure: undo                      # a held run would keep it open
+    steps:
+      - id: open
+        title: Set PERMISSIVE
+        action: kubernetes.apply
+        with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}", force: true,
+                name: '${params.policy == "" ? "tasuki-permissive" : params.policy}', manifest: { spec: { mtls: { mode: PERMISSIVE } } } }
+        undo: { none: It is taken back at the end in any case. }
+      - id: opened
+        action: kubernetes.get
+        with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}",
+                name: '${params.policy == "" ? "tasuki-permissive" : params.policy}' }
+        keep: { mode: 'result.?spec.?mtls.?mode.orValue("")' }
+        until: result.mode == "PERMISSIVE"
+        within: 1m
+        on-timeout: undo
+      - id: work
+        ask:
+          text: ${params.namespace} accepts plain text for ${params.period}. Answer when its callers have sidecars, to end that early.
+          who: ["@owner"]
+          within: ${params.period}
+        on-timeout: continue
+    finally:
+      - id: close
+        title: Set the mode from before
+        when: params.policy != ""
+        action: kubernetes.patch
+        with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}",
+                name: "${params.policy}", patch: { spec: { mtls: { mode: "${params.mode}" } } } }
+      - id: remove
+        title: Delete the policy that this run made
+        when: params.policy == "" && steps.open.uid.hasValue()
+        action: kubernetes.delete
+        with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}",
+                name: tasuki-permissive, uid: "${steps.open.uid.value()}" }

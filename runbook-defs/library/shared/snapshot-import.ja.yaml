@@ -1,0 +1,8 @@
+texts: ja
+title: EBS スナップショットを同名の VolumeSnapshot として登録
+parameters.namespace: 使用する Namespace
+parameters.snapshot: スナップショット ID
+content.title: スナップショットを削除しない VolumeSnapshotContent を作成
+content.undo: スナップショットを指すだけのものです。
+named.title: VolumeSnapshot を作成
+named.undo: スナップショットを指すだけのものです。

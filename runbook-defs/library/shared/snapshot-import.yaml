@@ -1,0 +1,32 @@
+block: snapshot-import
+title: Make a snapshot of EBS known as a VolumeSnapshot of the same name
+parameters:
+  namespace: { type: name, description: Where it is needed }
+  snapshot: { type: name, description: Its id }
+steps:
+  - id: content
+    title: Make a VolumeSnapshotContent that never deletes the snapshot
+    action: kubernetes.apply
+    with:
+      apiVersion: snapshot.storage.k8s.io/v1
+      kind: VolumeSnapshotContent
+      name: ${params.snapshot}.${params.namespace}
+      manifest:
+        spec:
+          { driver: ebs.csi.aws.com, deletionPolicy: Retain, source: { snapshotHandle: "${params.snapshot}" },
+            volumeSnapshotRef: { namespace: "${params.namespace}", name: "${params.snapshot}" } }
+    undo: { none: It only names the snapshot. }
+  - id: named
+    title: Make its VolumeSnapshot
+    action: kubernetes.apply
+    with:
+      { apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, namespace: "${params.namespace}", name: "${params.snapshot}",
+        manifest: { spec: { source: { volumeSnapshotContentName: "${params.snapshot}.${params.namespace}" } } } }
+    undo: { none: It only names the snapshot. }
+  - id: imported
+    action: kubernetes.get
+    with: { apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, namespace: "${params.namespace}", name: "${params.snapshot}" }
+    keep: { ready: "result.?status.?readyToUse.orValue(false) == true" }
+    until: result.ready
+    every: 5s
+    within: 5m

@@ -1,0 +1,117 @@
+runbook: pvc-bind-and-mount-recover
+title: Get a claim bound and its volume mounted
+category: storage
+owner: "@platform-sre"
+summary: >-
+  Finds out why a claim is not bound, or why pods wait for its volume. If people agree, it deletes an attachment to a node
+  that no longer exists, once EC2 says that the volume is free, or restarts a CSI controller that does not answer, which
+  needs "may-change: [kube-system]". Neither can be taken back. It never forces a detach, and removes no finalizer.
+  StorageClasses, the driver's IAM role, zones and the mount targets of EFS are named and left to a person.
+symptoms: [PVC stays Pending, FailedAttachVolume, FailedMount, pod hangs in ContainerCreating, volume node affinity conflict]
+target: cluster
+max-duration: 45m
+lock: claim/${params.namespace}/${params.claim}
+premise:                                  # checked again after approval; if false, the run ends
+  - claim-stuck: { namespace: "${params.namespace}", claim: "${params.claim}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  claim: { type: name, description: Name of the PersistentVolumeClaim }
+triggers:
+  - source: alertmanager
+    when: alert.name in ["KubernetesPersistentvolumeclaimPending", "KubePersistentVolumeClaimPending"]
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}", claim: "${alert.labels.persistentvolumeclaim}" }
+    start: propose
+
+preflight:
+  - { id: it, run: claim-state, with: { namespace: "${params.namespace}", claim: "${params.claim}" } }
+
+decide:
+  - set: { stale: size(steps.it.stale) > 0, controller: 'steps.it.silentDriver + "-csi-controller"' }
+  - id: well
+    when: "!steps.it.stuck"
+    finish: { outcome: no-action, message: "${params.claim} is bound, and no pod waits for it." }
+  - id: deadNode
+    when: steps.it.deadNode != ""
+    finish:
+      outcome: handed-over
+      message: The volume of ${params.claim} is attached to ${steps.it.deadNode}, which is NotReady.
+      next: node-volumes-release
+      with: { node: "${steps.it.deadNode}" }
+  - id: unbound
+    when: "!steps.it.claim.ready && steps.it.silentDriver == ''"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.claim} is ${steps.it.claim.phase}. Its StorageClass: ${listed(steps.it.claim.storageClass, "none")}. Last
+        warning: ${listed(steps.it.warning, "none")}. Look at whether the class exists, and at the IAM role and KMS key of its
+        driver. Without a warning it may only wait for its first pod: use pod-pending-resolve.
+  - id: unmounted
+    when: steps.it.claim.ready && !vars.stale
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.claim} is bound, and pods wait. Last warning: ${listed(steps.it.warning, "none")}. "Node affinity conflict":
+        add a node in the volume's zone. "Multi-Attach": another pod still uses it. EFS: look for a mount target in the
+        node's zone, whose security group admits port 2049. A damaged file system: use pvc-restore-from-backup.
+  - id: findingStale
+    when: run.mode == "diagnose" && vars.stale
+    finish:
+      outcome: done
+      message: >-
+        The volume of ${params.claim} counts as attached to ${steps.it.stale[0].nodeName}, which no longer exists. It would
+        delete that attachment. Look at why the CSI controller has not.
+  - id: findingSilent
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.claim} is not bound, and ${vars.controller} has said nothing. It would restart that controller.
+        Look at whether it is installed, and at its logs.
+
+protect:
+  - id: before
+    action: kubernetes.get
+    with: { apiVersion: v1, kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}" }
+    keep: { uid: 'result.?metadata.?uid.orValue("")' }
+    evidence: The claim before any change
+
+act:
+  - id: detach
+    title: Delete the attachment to the node that is gone
+    when: vars.stale
+    gate: ${steps.it.stale[0].nodeName} no longer exists. Delete its attachment of ${steps.it.claim.volume}? The data stays.
+    guards:
+      - claim-unused: { volume: "${steps.it.claim.volume}" }
+    action: kubernetes.delete
+    with: { kind: VolumeAttachment, name: "${steps.it.stale[0].name}", uid: "${steps.it.stale[0].uid}" }
+    undo: { none: Kubernetes attaches the volume where its pod is. }
+  - id: released
+    assert: steps.detach.gone.orValue(true)
+    message: The CSI controller does not let the attachment go. Look at its logs; do not remove the finalizer.
+    on-failure: hold
+  - id: restart
+    title: Restart the CSI controller
+    when: "!vars.stale"
+    gate: Restart ${vars.controller}? Mounted volumes are not touched.
+    lock: workload/kube-system/Deployment/${vars.controller}
+    action: kubernetes.rollout
+    with: { op: restart, kind: Deployment, namespace: kube-system, name: "${vars.controller}" }
+    undo: { none: A restart cannot be taken back. }
+
+verify:
+  - id: bound
+    title: The claim is bound
+    action: kubernetes.get
+    with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}" }
+    until: result.ready
+    every: 10s
+    within: 10m
+  - id: mounted
+    title: No pod waits for it
+    action: kubernetes.list
+    with: { kind: Pod, namespace: "${params.namespace}", fields: status.phase=Pending }
+    keep: { waiting: "size(result.items.filter(p, params.claim in p.claims))" }
+    until: result.waiting == 0
+    every: 10s
+    within: 15m

@@ -1,0 +1,46 @@
+test: pvc-restore-from-backup
+given:
+  target: { name: prod-a }
+  params: { namespace: shop, claim: data-db-0, workload: StatefulSet/db, snapshot: nightly }
+  answers:
+    inCluster: { status: { readyToUse: true, creationTime: "2026-01-05T02:00:00Z", restoreSize: 2Gi } }
+    inEbs: { snapshots: [{ state: completed, volumeSize: 1 }] }
+    app: { desired: 3 }
+    old:
+      metadata: { uid: u1 }
+      spec: { volumeName: pv-1, storageClassName: gp3, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+    policy: {}
+    imported: { status: { readyToUse: true } }
+    unused: {}
+    kubernetes.delete: { gone: true }
+    create: { uid: u2 }
+    running: { done: true }
+  people: [{ at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true }]
+cases:
+  - name: diagnose says when the snapshot was taken
+    mode: diagnose
+    people: []
+    expect: { outcome: done, ran: [], message: "taken at 2026-01-05T02:00:00Z" }
+  - name: the old volume is retained before its claim goes
+    more-people: [{ at: check, by: hanako, answer: {} }]
+    expect:
+      outcome: done
+      ran: [down/statefulSet, swap/retain, swap/remove, swap/create, up/statefulSet]
+      inputs: { swap/create: { manifest: { spec: { resources: { requests: { storage: "2147483648" } } } } } }
+  - name: wrong data from EBS is undone, and the old volume is bound again
+    params: { namespace: shop, claim: data, workload: Deployment/db, snapshot: snap-0a1b2c3d }
+    more-people: [{ at: check, by: taro, choose: abort, reason: too old }]
+    expect:
+      undone: [up/deployment, swap/create, swap/remove, down/deployment]
+      inputs: { swap/remove/undo/rebind: { manifest: { spec: { volumeName: pv-1 } } }, swap/create/undo/discard: { uid: u2 } }
+  - name: a StatefulSet that does not come up gets its old volume back
+    answers: { running: { error: denied } }
+    more-people: [{ at: running, by: taro, choose: undo, reason: it does not start }]
+    expect: { undone: [up/statefulSet, swap/create, swap/remove, down/statefulSet] }
+  - name: a StatefulSet that deletes its claims is not scaled down
+    answers: { policy: { spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: Delete } } } }
+    people: []
+    expect: { outcome: refused, ran: [], message: whenScaled }
+  - name: the snapshot goes while people think
+    answers: { snapshot-usable/latest/inCluster: [{ status: { readyToUse: true } }, {}] }
+    expect: { outcome: no-action, ran: [], message: any more }

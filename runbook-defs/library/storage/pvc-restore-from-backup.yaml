@@ -1,0 +1,107 @@
+runbook: pvc-restore-from-backup
+title: Restore a claim from a snapshot
+category: storage
+owner: "@platform-sre"
+summary: >-
+  If people agree, stops all pods of the workload, makes its claim anew from a VolumeSnapshot or a snapshot of EBS (also one
+  of AWS Backup), starts the pods, and has a person check the data. The old volume is kept until somebody deletes it, and an
+  undo goes back to it. The new claim has none of the old one's labels and annotations. For a claim that was deleted, make
+  an empty one first. EFS, sets of volumes that must fit each other, and a scan for malware are left to a person.
+symptoms: [data on a volume is corrupt, files were deleted, restore a PVC from a snapshot or backup]
+target: cluster
+max-duration: 8h
+lock: ["claim/${params.namespace}/${params.claim}", "workload/${params.namespace}/${params.workload}"]
+premise:                                  # checked again after approval; if false, the run ends
+  - snapshot-usable: { namespace: "${params.namespace}", snapshot: "${params.snapshot}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  claim: { type: name, description: The PersistentVolumeClaim }
+  workload: { type: string, pattern: "(Deployment|StatefulSet)/[-a-z0-9.]+", description: What uses it; such as StatefulSet/db }
+  snapshot: { type: name, description: A VolumeSnapshot in the namespace; or snap-ID of EBS }
+  paused: { type: bool, default: false, description: You have paused the GitOps tool or operator that manages the workload }
+
+preflight:
+  - { id: source, run: snapshot-state, with: { namespace: "${params.namespace}", snapshot: "${params.snapshot}" } }
+  - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
+  - id: old
+    action: kubernetes.get
+    with: { apiVersion: v1, kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}" }
+    evidence: The claim before the restore
+    keep:
+      uid: string(result.metadata.uid)
+      volume: string(result.spec.?volumeName.orValue(""))
+      bytes: int(quantity(string(result.spec.resources.requests.storage)))
+      like: >-
+        [string(result.spec.?storageClassName.orValue("")), string(result.spec.?volumeMode.orValue("Filesystem")),
+        string(result.spec.resources.requests.storage), result.spec.accessModes.map(m, string(m)).join(",")].join(" ")
+  - id: policy
+    when: params.workload.startsWith("StatefulSet/")
+    action: kubernetes.get
+    with: { apiVersion: apps/v1, kind: StatefulSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}' }
+    keep: { deletes: 'result.?spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue("") == "Delete"' }
+
+decide:
+  - id: usable
+    assert: steps.source.ready && steps.old.volume != ""
+    message: ${params.snapshot} is not ready or is archived, or ${params.claim} has no volume.
+  - id: keepsClaims
+    assert: "!steps.policy.deletes.orValue(false)"
+    message: Scaling ${params.workload} down would delete all its claims. Set whenScaled to Retain first.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.snapshot} is ready; it was taken at ${steps.source.at} of ${listed(steps.source.of, "an unknown volume")}. It would
+        stop all ${steps.app.desired} pods of ${params.workload}, and restore ${params.claim}. Look at whether it is the right
+        volume, and from before the damage.
+  - id: unmanaged
+    assert: params.paused || !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])
+    message: ${steps.app.managedBy.tool} would start the pods, or make an empty claim. Pause it, and give "paused".
+
+act:
+  - id: restore
+    gate: >-
+      Stop ${params.workload}, and set ${params.claim} back to ${steps.source.at}? What was written since then stays only on
+      the old volume ${steps.old.volume}. The snapshot is of ${listed(steps.source.of, "an unknown volume")}.
+    steps:
+      - id: fromEbs
+        when: steps.source.ebs
+        run: snapshot-import
+        with: { namespace: "${params.namespace}", snapshot: "${params.snapshot}" }
+      - id: down
+        run: workload-scale
+        with: { namespace: "${params.namespace}", workload: "${params.workload}", from: "${steps.app.desired}", to: 0 }
+      - id: unused
+        title: No pod has the claim
+        action: kubernetes.list
+        with: { kind: Pod, namespace: "${params.namespace}", limit: 5000 }
+        keep: { users: "result.items.filter(p, params.claim in p.claims).map(p, p.name)" }
+        until: size(result.users) == 0
+        every: 5s
+        within: 10m
+      - id: swap
+        run: claim-replace
+        with:
+          { namespace: "${params.namespace}", claim: "${params.claim}", uid: "${steps.old.uid}", volume: "${steps.old.volume}",
+            like: "${steps.old.like}", snapshot: "${params.snapshot}", bytes: "${max([steps.old.bytes, steps.source.bytes])}" }
+      - id: up
+        run: workload-scale
+        with: { namespace: "${params.namespace}", workload: "${params.workload}", from: 0, to: "${steps.app.desired}" }
+
+verify:
+  - id: running
+    title: The pods are available
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep: { done: result.done }
+    until: result.done
+    every: 10s
+    within: 30m
+  - id: check
+    ask:
+      text: Is the data in ${params.claim} right? First reads are slow. If it is not, undo this run to get the old volume back.
+      who: ["@owner"]
+      within: 4h
+  - id: mended
+    finish: { outcome: done, message: "${params.claim} is restored. Delete the old volume ${steps.old.volume} once nobody needs it." }

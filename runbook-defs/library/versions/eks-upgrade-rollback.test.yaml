@@ -1,0 +1,44 @@
+test: eks-upgrade-rollback
+given:
+  target: { name: prod-a, eks: shop }
+  params: { version: "1.33" }
+  answers:
+    cluster: { cluster: { version: "1.34", status: ACTIVE } }
+    eks-rollback-due/present: { cluster: { version: "1.34" } }
+    ids: { updateIds: [u1] }
+    one: { update: { type: VersionUpdate, status: Successful, createdAt: "2026-01-04T09:00:00Z", params: [{ value: "1.34" }] } }
+    aws.call: {}
+    kubernetes.list: {}
+    addonNames: { addons: [kube-proxy] }
+    installed: { addon: { addonVersion: v1.34.0 } }
+    offered: { addons: [{ addonVersions: [{ addonVersion: v1.33.3, compatibilities: [{ clusterVersion: "1.33", defaultVersion: true }] }] }] }
+    groupNames: { nodegroups: [web] }
+    group: { nodegroup: { version: "1.34" } }
+    api: { ok: true }
+  people: [{ at: groups.0/nodesBack, by: hanako, approve: true }, { at: groups.0/nodesBack, by: taro, approve: true }]
+cases:
+  - name: diagnose says how long is left
+    mode: diagnose
+    people: []
+    expect: { outcome: done, ran: [], message: for 144 more hours }
+  - name: nodes go first, and the control plane last
+    more-people:
+      - { at: addons, by: hanako, approve: true }
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+    expect: { outcome: done, ran: [groups.0/nodesBack, addons.0/addonBack, controlPlane] }
+  - name: a newer node keeps the control plane as it is, and an abort undoes nothing
+    answers: { addonNames: {}, kubelets: { items: [{ kubeletMinor: 34 }] } }
+    more-people: [{ at: nodesFirst, by: taro, choose: abort, reason: Karpenter first }]
+    expect: { outcome: aborted, ran: [groups.0/nodesBack], undone: [] }
+  - name: after seven days it leads to another cluster
+    now: 2026-01-11T09:00:00Z
+    people: []
+    expect: { outcome: handed-over, ran: [], message: multi-cluster-traffic-failover }
+  - name: somebody takes it back while people think
+    answers: { eks-rollback-due/present: [{ cluster: { version: "1.34" } }, { cluster: { version: "1.33" } }] }
+    expect: { outcome: no-action, ran: [], message: has 1.33 by now }
+  - name: no group is replaced while many nodes are down
+    answers: { nodes-mostly-ready/nodes: { items: [{}, {}] } }
+    more-people: [{ at: groups.0/nodesBack, by: taro, choose: abort, reason: too few nodes }]
+    expect: { outcome: aborted, ran: [] }

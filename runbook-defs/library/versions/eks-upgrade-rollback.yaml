@@ -1,0 +1,108 @@
+runbook: eks-upgrade-rollback
+title: Take an upgrade of EKS back
+category: versions
+owner: "@platform-sre"
+summary: >-
+  Within seven days of an upgrade, takes back the managed node groups one by one, then the add-ons that do not fit the old
+  version, and last the control plane. It asks before each part, forces nothing, and undoes nothing; start it again to go on.
+  Objects that use fields of the new version, nodes of Karpenter, Fargate or your own images, and the upgrade policy EXTENDED
+  for a version in extended support are left to a person. If only the update of a node group failed, remove its cause and start
+  eks-upgrade again; for one add-on use eks-addon-recover.
+symptoms: [workloads fail since the Kubernetes upgrade, EKS upgrade failed, roll back the control plane]
+target: cluster
+max-duration: 24h
+lock: [{ everywhere: eks-upgrade }, control-plane]
+premise:                                  # checked again after approval; if false, the run ends
+  - eks-rollback-due: { version: "${params.version}" }
+parameters:
+  version: { type: string, pattern: "1[.][0-9]{2}", description: The version before the upgrade }
+
+preflight:
+  - id: named
+    assert: target.eks != ""
+    message: Give ${target.name} its eks-name in tasuki.yml.
+  - id: cluster
+    action: aws.call
+    with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
+    keep: { version: result.cluster.version, status: result.cluster.status, subnets: result.cluster.resourcesVpcConfig.subnetIds }
+    evidence: The cluster before the rollback
+  - id: oneBack
+    assert: int(steps.cluster.version.split(".")[1]) == int(params.version.split(".")[1]) + 1
+    message: ${target.name} has ${steps.cluster.version}. EKS goes back by exactly one minor version.
+  - { id: it, run: eks-rollback-state, with: { from: "${steps.cluster.version}" } }
+  - id: tooLate
+    when: steps.it.hours >= 168
+    finish:
+      outcome: handed-over
+      message: >-
+        ${target.name} was not upgraded to ${steps.cluster.version} within the last seven days, so EKS does not take it back. Build
+        a cluster of ${params.version}, and move the traffic with multi-cluster-traffic-failover.
+  - { id: audit, run: eks-upgrade-audit, with: { version: "${params.version}", subnets: "${steps.cluster.subnets}" } }
+
+decide:
+  - set:
+      addons: steps.audit.addons.map(a, a.name + " " + a.to)
+      obstacles: '[steps.cluster.status].filter(s, s != "ACTIVE") + steps.audit.obstacles'
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${target.name} can go back to ${params.version} for ${168 - steps.it.hours} more hours. It would take back the node groups
+        (${listed(steps.audit.groups, "none")}), the add-ons (${listed(vars.addons, "none")}) and the control plane. Look at the
+        obstacles (${listed(vars.obstacles, "none")}), at the checks of EKS that fail (${listed(steps.it.errors, "none")}), and at the
+        groups that you must take back yourself (${listed(steps.audit.groupsByHand, "none")}).
+  - id: clear
+    assert: size(vars.obstacles) == 0
+    message: "Remove these obstacles first: ${vars.obstacles.join(', ')}."
+
+act:
+  - guards: [nodes-mostly-ready]          # read anew before each update
+    steps:
+      - id: groups
+        foreach: { in: steps.audit.groups, as: group }
+        steps:
+          - id: nodesBack
+            title: Replace the nodes of ${group}
+            gate: Drain and replace all nodes of ${group} with ${params.version}? ${168 - steps.it.hours} hours were left at the start.
+            action: aws.eks.update-nodegroup
+            with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${params.version}" }
+            undo: { none: Use eks-upgrade to go forward again. }
+      - id: addons
+        when: size(vars.addons) > 0
+        gate: Take the add-ons back to ${vars.addons.join(", ")}?
+        foreach: { in: steps.audit.addons, as: addon }
+        steps:
+          - id: addonBack
+            title: Take ${addon.name} back
+            action: aws.eks.update-addon
+            with: { cluster: "${target.eks}", addon: "${addon.name}", version: "${addon.to}", from: "${addon.from}" }
+            undo: { none: Use eks-upgrade to go forward again. }
+      - id: kubelets
+        title: No node is newer than ${params.version}
+        action: kubernetes.list
+        with: { kind: Node, limit: 5000 }
+        keep: { newer: 'size(result.items.filter(n, n.kubeletMinor > int(params.version.split(".")[1])))' }
+      - id: nodesFirst
+        assert: steps.kubelets.newer == 0
+        message: ${steps.kubelets.newer} nodes are newer than ${params.version}. Replace them, then retry.
+        on-failure: hold
+      - id: controlPlane
+        title: Take the control plane back
+        gate: >-
+          Take ${target.name} back to ${params.version}? Its objects stay as they are. Checks of EKS that failed at the start:
+          ${listed(steps.it.errors, "none")}.
+        action: aws.eks.update-cluster
+        with: { cluster: "${target.eks}", version: "${params.version}", within: 12h }
+        undo: { none: Use eks-upgrade to go forward again. }
+
+verify:
+  - { id: api, title: The API is ready, action: kubernetes.health, until: result.ok, within: 15m }
+  - id: down
+    action: kubernetes.list
+    with: { kind: Deployment, limit: 5000 }
+    keep: { names: 'chunks(result.items.filter(d, !d.ready).map(d, d.namespace + "/" + d.name), [10])[?0].orValue([])' }
+  - id: mended
+    finish:
+      outcome: done
+      message: '${target.name} has ${params.version}. Deployments that are not ready, ten at most: ${listed(steps.down.names, "none")}.'

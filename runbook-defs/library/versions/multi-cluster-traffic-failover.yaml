@@ -1,0 +1,99 @@
+runbook: multi-cluster-traffic-failover
+title: Move traffic to another cluster
+category: versions
+owner: "@platform-sre"
+summary: >-
+  Start it on the cluster that is to TAKE the traffic; it never calls the other. If people agree, it scales the Deployment there,
+  then moves the weight of a Route 53 record in steps of 10, 50 and 100 %, and stops when one of your alarms fires. Traffic
+  goes back only when a person orders it. Move the database first (db-failover). Route 53 takes changes only while us-east-1
+  works; if it does not, and for Global Accelerator, switch by hand with Application Recovery Controller or its traffic dial.
+symptoms: [fail over to the standby cluster, a region is down, evacuate a cluster, blue/green switch of clusters]
+target: cluster
+max-duration: 24h
+lock: { everywhere: "dns/${params.name}" }
+premise:                                  # checked again after approval; if false, the run ends
+  - traffic-still-there: { zone: "${params.zone}", name: "${params.name}", type: "${params.type}", from: "${params.from}" }
+parameters:
+  zone: { type: string, pattern: "[A-Z0-9]{1,32}", description: Id of the hosted zone; in the account of this cluster }
+  name: { type: name, description: The DNS name of the weighted records }
+  type: { type: string, default: A, choices: [A, AAAA, CNAME], description: Their type; start it once for each }
+  from: { type: string, max: 128, description: Set identifier of the record that loses its traffic }
+  to: { type: string, max: 128, description: Set identifier of this cluster's record }
+  namespace: { type: name, description: Namespace of the Deployment that serves it here }
+  deployment: { type: name, description: That Deployment }
+  pods: { type: int, min: 1, max: 1000, description: The pods that all the traffic needs; with a fifth to spare }
+  alarms: { type: list, of: string, default: [], max: 20, description: CloudWatch alarms about this cluster that stop it }
+  hold: { type: duration, default: 5m, min: 0s, max: 1h, description: How long each step is watched }
+
+preflight:
+  - id: dns
+    run: traffic-state
+    with: { zone: "${params.zone}", name: "${params.name}", type: "${params.type}", from: "${params.from}", to: "${params.to}" }
+  - id: here
+    action: kubernetes.get
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
+    keep: { replicas: result.replicas, available: result.availableReplicas, images: result.images }
+    evidence: The Deployment that takes the traffic
+
+decide:
+  - id: both
+    assert: params.from != params.to && params.from in steps.dns.known && params.to in steps.dns.known
+    message: '"from" and "to" must be two of the set identifiers of ${params.name}: ${listed(steps.dns.known, "it has none")}.'
+  - id: moved
+    when: steps.dns.from == 0
+    finish: { outcome: no-action, message: "${params.from} has no weight, and ${params.to} has ${steps.dns.to}." }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.from} has the weight ${steps.dns.from}, and ${params.to} ${steps.dns.to}. ${target.name} has ${steps.here.available} of the
+        ${params.pods} pods needed. It would scale up and move the weight; clients follow within ${steps.dns.ttl} seconds of each step.
+        Look at whether the database can be written from here, and whether this is the right release: ${steps.here.images.join(", ")}.
+
+act:
+  - id: grow
+    title: Scale the Deployment up
+    when: steps.here.replicas < params.pods
+    gate: Scale ${params.deployment} in ${target.name} from ${steps.here.replicas} to ${params.pods} pods?
+    action: kubernetes.scale
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}",
+            from: "${steps.here.replicas}", replicas: "${params.pods}" }
+    undo: { none: Clients that have the new address cached still come here. Scale down later. }
+  - id: grown
+    title: The pods are available
+    action: kubernetes.get
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
+    until: result.availableReplicas >= params.pods
+    every: 10s
+    within: 20m
+  - id: shift
+    title: Move the weight in steps
+    gate: >-
+      Send the traffic of ${params.name} from ${params.from} to ${params.to}? Agree only if the database can be written from
+      ${target.name}. Alarms that stop it: ${listed(params.alarms, "none, so watch it yourself")}.
+    guards:
+      - traffic-has-room: { namespace: "${params.namespace}", deployment: "${params.deployment}", pods: "${params.pods}" }
+    action: aws.route53.shift
+    with:
+      zoneId: ${params.zone}
+      name: ${params.name}
+      type: ${params.type}
+      from: { "${params.from}": "${steps.dns.from}", "${params.to}": "${steps.dns.to}" }
+      to: { "${params.from}": 0, "${params.to}": "${min([255, steps.dns.from + steps.dns.to])}" }
+      hold: ${params.hold}
+      alarms: ${params.alarms}
+
+verify:
+  - id: bears
+    title: The pods bear the traffic
+    action: kubernetes.get
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
+    until: result.availableReplicas > 0 && result.availableReplicas >= result.replicas
+    within: 10m
+  - id: mended
+    finish:
+      outcome: done
+      message: >-
+        ${params.from} has no weight. Open connections stay there: stop its writers by hand. To go back, start this on the other
+        cluster, with "from" and "to" exchanged.

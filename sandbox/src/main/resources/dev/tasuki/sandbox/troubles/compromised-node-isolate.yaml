@@ -1,0 +1,31 @@
+runbook: compromised-node-isolate
+story:
+  en: Falco has seen a kernel module being injected on a node.
+  ja: ノードへのカーネルモジュールの注入を Falco が検知しました。
+aws:
+  setup:
+    - { operation: "ec2:DescribeSubnets", with: {}, as: listed/subnets }
+    - { operation: "ec2:DescribeSecurityGroups", with: { GroupNames: [default] }, as: listed/groups }
+    - operation: ec2:RunInstances
+      with: { ImageId: ami-12c6146b, MinCount: 1, MaxCount: 1, SubnetId: "${resources.listed.subnets.Subnets.0.SubnetId}",
+              SecurityGroupIds: ["${resources.listed.groups.SecurityGroups.0.GroupId}"] }
+      as: started/suspect
+  answers:
+    - { operation: "autoscaling:DescribeAutoScalingInstances", answer: { AutoScalingInstances: [] } }
+watch:
+  node: /api/v1/nodes/suspect-$ROUND
+  started: { resource: started/suspect }
+  interfaces: { operation: "ec2:DescribeNetworkInterfaces", with: {} }
+arrange:
+  - apply:
+      apiVersion: v1
+      kind: Node
+      metadata: { name: suspect-$ROUND }
+      spec: { providerID: "aws:///ap-northeast-1a/${vars.started.Instances[0].InstanceId}" }
+alert: { source: falco, name: Linux Kernel Module Injection Detected, cluster: prod-a, labels: { node: suspect-$ROUND } }
+finding: [is the node suspect-$ROUND]
+kill-at: ec2:CreateSnapshots
+mended:
+  - vars.node.spec.unschedulable
+  - vars.interfaces.NetworkInterfaces.exists(n, n.Groups.map(g, g.GroupName) == ["tasuki-isolation-" + vars.started.Instances[0].InstanceId])
+afterwards: [{ delete: /api/v1/nodes/suspect-$ROUND }]
