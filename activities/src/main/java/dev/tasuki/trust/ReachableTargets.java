@@ -11,6 +11,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -20,13 +21,15 @@ import java.util.stream.Stream;
  * step or a child may go to another one only where the requester could have started the runbook,
  * too.
  */
-public final class ReachableTargets {
+public final class ReachableTargets implements Trust.TargetRule {
   private static final String ALERT = "alert:";
 
   private final TasukiConfiguration configuration;
+  private final DrillLimits drills;
 
   public ReachableTargets(TasukiConfiguration configuration) {
     this.configuration = configuration;
+    this.drills = new DrillLimits(configuration);
   }
 
   /**
@@ -36,6 +39,7 @@ public final class ReachableTargets {
    * @throws RunbookException {@code TARGET_UNCONFIGURED}, {@code TARGET_NOT_ALLOWED}, {@code
    *     NOT_ALLOWED}
    */
+  @Override
   public void check(
       StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes) {
     Function<Target, String> place =
@@ -43,6 +47,9 @@ public final class ReachableTargets {
             ? one -> one.kind().equals("cluster") ? one.name() : ""
             : Target::account;
     String name = kind == TargetKind.CLUSTER ? target.name() : target.account();
+    if (!name.isEmpty()) {
+      drills.checkPlace(signed, name);
+    }
     if (name.isEmpty() || name.equals(place.apply(signed.target()))) {
       return;
     }
@@ -57,6 +64,17 @@ public final class ReachableTargets {
       Verb reading = signed.mode() == Mode.DRY_RUN ? Verb.DRY_RUN : Verb.DIAGNOSE;
       allowances.check(requester, changes ? Verb.EXECUTE : reading, runbook, environment);
     }
+  }
+
+  /**
+   * Judges a change that may be made in a system, and so at no cluster or account.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code TARGET_UNCONFIGURED}
+   */
+  @Override
+  public void checkSystem(
+      StartRecord signed, String action, Target target, Map<String, Object> input) {
+    drills.checkSystem(signed, action, target, input);
   }
 
   private String environment(TargetKind kind, String name) {

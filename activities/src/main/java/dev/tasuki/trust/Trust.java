@@ -14,6 +14,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.signature.Verifier;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,6 +33,10 @@ public final class Trust implements Credentials {
   @FunctionalInterface
   public interface TargetRule {
     void check(StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes);
+
+    /** As {@link ReachableTargets#checkSystem}; a rule that knows no drills has nothing to say. */
+    default void checkSystem(
+        StartRecord signed, String action, Target target, Map<String, Object> input) {}
   }
 
   /**
@@ -76,6 +81,7 @@ public final class Trust implements Credentials {
           "%s did not act: a run in mode %s changes nothing"
               .formatted(facts.action(), call.mode().word()));
     }
+    reachable.checkSystem(lineage.signed(caller), facts.action(), call.target(), call.input());
     ChangedBy changed = ChangedBy.of(call, verifier);
     WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.library.Library;
+import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.Problems;
@@ -89,6 +90,18 @@ final class CheckCommand extends TerminalCommand {
     Loaded loaded = ConfigurationReader.read(file, terminal().environment());
     loaded.source().ifPresent(source -> sources.put(source.file(), source));
     problems.addAll(loaded.problems());
+    loaded
+        .configuration()
+        .ifPresent(
+            read ->
+                read.people()
+                    .duty()
+                    .values()
+                    .forEach(
+                        rota ->
+                            rota.gapAhead(
+                                    terminal().clock().instant(), Place.ofFile(file.toString()))
+                                .ifPresent(problems::add)));
   }
 
   private void runbook(Path file) {

@@ -76,6 +76,7 @@ import picocli.CommandLine.Spec;
       AnswerCommand.class,
       ReviewCommand.class,
       IncidentGroup.class,
+      DrillGroup.class,
       AuditCommand.class,
       EvidenceCommand.class,
       LocksCommand.class,

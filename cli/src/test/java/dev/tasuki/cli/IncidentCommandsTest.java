@@ -127,6 +127,31 @@ class IncidentCommandsTest {
   }
 
   @Test
+  void checkWarnsOfARotaThatRunsOut(@TempDir Path folder) throws IOException {
+    String rota =
+        """
+        people:
+          members: { aiko: , ben: }
+          duty: { incident: { leader: aiko, days: [mon], terms: [{ who: ben, days: [mon], from: %s }] } }
+        """;
+    Path file = Files.writeString(folder.resolve("tasuki.yml"), rota.formatted("2026-06-01"));
+    assertThat(starter.run("check", "--config", file.toString()).out)
+        .contains("nobody is first on duty of @duty:incident on 2026-12-07");
+    Files.writeString(file, rota.formatted("2026-07-01"));
+    assertThat(starter.run("check", "--config", file.toString()).out).doesNotContain("nobody");
+  }
+
+  @Test
+  void aScenarioWithMistakesIsShownAndNotSent(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("s.yaml"), "drill: a\ntraget: t\n");
+    assertThat(starter.run("drill", "start", file.toString()).err)
+        .contains("s.yaml:2:1", "did you mean \"target\"?");
+    assertThat(starter.run("drill", "check", folder.resolve("none.yaml").toString()).code)
+        .isEqualTo(1);
+    assertThat(starter.requests).isEmpty();
+  }
+
+  @Test
   void whatCannotBeMeantIsNotSent() {
     for (String line :
         List.of(

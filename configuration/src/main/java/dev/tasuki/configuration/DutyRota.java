@@ -1,5 +1,8 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.problem.Place;
+import dev.tasuki.problem.Problem;
+import dev.tasuki.problem.RunbookError;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -91,9 +94,20 @@ public record DutyRota(
         .toList();
   }
 
-  /** The first day from this one on, and before {@code until}, on which nobody is first on duty. */
-  public Optional<LocalDate> firstGap(LocalDate from, LocalDate until) {
-    return from.datesUntil(until).filter(this::isGap).findFirst();
+  /** A warning if within four weeks a day has nobody first on duty, as when the rota runs out. */
+  public Optional<Problem> gapAhead(Instant now, Place place) {
+    LocalDate today = dayOf(now);
+    return today
+        .datesUntil(today.plusWeeks(4))
+        .filter(this::isGap)
+        .findFirst()
+        .map(
+            day ->
+                Problem.warning(
+                        RunbookError.CONFIGURATION_INVALID,
+                        place,
+                        "nobody is first on duty of %s on %s".formatted(group(), day))
+                    .withHint("add a term; until then the second on duty or the leader is called"));
   }
 
   boolean isGap(LocalDate day) {

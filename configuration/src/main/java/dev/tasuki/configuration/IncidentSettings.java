@@ -1,8 +1,11 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.incident.rule.IncidentRules;
+import dev.tasuki.message.ShortText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.type.VisibleText;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -11,7 +14,7 @@ import java.util.TreeSet;
  * What {@code tasuki.yml} says about incidents and drills.
  *
  * @param drillTargets the clusters and accounts that are marked for drills
- * @param drillOrganisers groups and members who may play drills and see their scenarios
+ * @param drillOrganisers the group that starts drills, and alone sees their faults
  * @param model words the summary of an incident, if somebody asks for that
  * @param tickets the project, as a system of tickets names it, in which incidents are recorded
  * @param pager the service, as the pager system names it; absent: the routing keys of groups
@@ -20,7 +23,7 @@ import java.util.TreeSet;
 public record IncidentSettings(
     IncidentRules rules,
     SortedSet<String> drillTargets,
-    List<String> drillOrganisers,
+    Optional<String> drillOrganisers,
     Optional<SummaryModel> model,
     Optional<String> tickets,
     Optional<String> pager,
@@ -29,7 +32,7 @@ public record IncidentSettings(
       new IncidentSettings(
           IncidentRules.DEFAULT,
           new TreeSet<>(),
-          List.of(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -37,12 +40,25 @@ public record IncidentSettings(
 
   public IncidentSettings {
     drillTargets = Collections.unmodifiableSortedSet(new TreeSet<>(drillTargets));
-    drillOrganisers = List.copyOf(drillOrganisers);
   }
 
   /** Whether a drill may touch the cluster or account of this name. */
   public boolean forDrills(String target) {
     return drillTargets.contains(target);
+  }
+
+  /**
+   * Refuses any other.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  public void checkForDrills(String target) {
+    if (!forDrills(target)) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          "a drill does not touch \"%s\", which is not marked for drills; only a target with \"drills: true\" in tasuki.yml is"
+              .formatted(ShortText.of(VisibleText.of(target), 60)));
+    }
   }
 
   /**

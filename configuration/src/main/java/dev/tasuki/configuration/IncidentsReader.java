@@ -40,8 +40,6 @@ final class IncidentsReader {
           "kinds");
   private static final ValueForm<String> CALLED =
       (who, in) -> (who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER).read(who, in);
-  private static final ValueForm<String> ORGANISER =
-      (who, in) -> (who.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(who, in);
 
   private static final ValueForm<String> PREFIX =
       ValueForm.matching(
@@ -56,7 +54,7 @@ final class IncidentsReader {
             .orElse(IncidentRules.DEFAULT);
     SortedMap<IncidentSeverity, SeverityRule> rows =
         root.section("severities", in -> severities(in, shipped));
-    List<String> organisers = root.section("drills", in -> in.values("organisers", ORGANISER));
+    Optional<String> organisers = root.section("drills", in -> in.value("organisers", Kind.GROUP));
     return root.section(
         "incidents",
         in ->

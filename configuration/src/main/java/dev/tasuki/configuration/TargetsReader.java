@@ -80,9 +80,16 @@ final class TargetsReader {
             .flatMap(found -> found.regions().stream().findFirst());
     String region = in.value("region", ValueForms.REGION).or(() -> ofAccount).orElse("");
     ClusterAccess access = AccessReader.reading(name, in, region);
+    String environment = environment(name, in);
+    if (forDrills.contains(account) && !forDrills.contains(name)) {
+      in.refuse(
+          "account",
+          "%s is marked for drills, and its cluster %s is not".formatted(account, name),
+          "a drill on an account reaches all that is in it; mark both, or only the clusters");
+    }
     return new Cluster(
         name,
-        environment(name, in),
+        environment,
         account,
         region,
         in.value("owner", Kind.GROUP).orElse(""),

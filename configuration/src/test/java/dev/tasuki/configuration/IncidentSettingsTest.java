@@ -21,6 +21,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -167,6 +169,18 @@ class IncidentSettingsTest {
   }
 
   @Test
+  void theExamplesOfTheManualAreRight() throws IOException {
+    String page = Files.readString(Path.of("../docs/configuration.md"));
+    String examples =
+        Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
+            .matcher(page.substring(page.indexOf("## Duty"), page.indexOf("## Other systems")))
+            .results()
+            .map(found -> found.group(1))
+            .collect(Collectors.joining());
+    assertThat(good(examples).incidents().rules().triggers()).contains("essential-service");
+  }
+
+  @Test
   void aRowChangesOnlyWhatItSays() throws IOException {
     IncidentRules rules =
         good(PEOPLE + "severities: { sev2: { by: [phone], news-every: 10m, raise-after: never } }")
@@ -226,5 +240,12 @@ class IncidentSettingsTest {
         .containsExactly("a");
     assertThat(told("clusters: { a: { drills: true } }"))
         .containsExactly("a is in production, and is marked for drills");
+    assertThat(
+            told(
+                """
+        accounts: { a: { id: "111111111111", regions: [eu-west-1], environment: test, drills: true } }
+        clusters: { b: { account: a } }
+        """))
+        .containsExactly("a is marked for drills, and its cluster b is not");
   }
 }

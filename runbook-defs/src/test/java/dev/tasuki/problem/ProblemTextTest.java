@@ -34,6 +34,7 @@ class ProblemTextTest {
           "check",
           "configuration",
           "expression/TemplateText.java",
+          "incident/scenario",
           "library",
           "link",
           "parameter",

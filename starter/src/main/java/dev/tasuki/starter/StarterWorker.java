@@ -5,6 +5,8 @@ import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
+import dev.tasuki.starter.drill.DrillControl;
+import dev.tasuki.starter.drill.DrillsOfTarget;
 import dev.tasuki.starter.readiness.NightlyReadiness;
 import dev.tasuki.starter.readiness.ReadinessChecks;
 import dev.tasuki.starter.schedule.DueRuns;
@@ -31,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the starter does unasked: it keeps the schedules, and works on them and on call-backs once
- * there are any.
+ * What the starter does unasked: it keeps the schedules, and works on them, on call-backs and on
+ * drills once there are any.
  */
 @Context
 final class StarterWorker {
@@ -43,7 +45,7 @@ final class StarterWorker {
   private final ScheduledExecutorService rounds =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("tasuki-schedules").daemon().factory());
-  private final boolean callsBack;
+  private final boolean hasWork;
   private final ScheduleKeeper keeper;
   private final Supplier<WorkerFactory> factory;
   private volatile Optional<WorkerFactory> workers = Optional.empty();
@@ -55,11 +57,14 @@ final class StarterWorker {
       ScheduleKeeper keeper,
       Provider<DueRuns> due,
       Provider<ReadinessChecks> checks,
-      Provider<Callbacks> callbacks) {
-    this.callsBack =
-        configuration.api().clients().values().stream().anyMatch(one -> one.callback().isPresent());
+      Provider<Callbacks> callbacks,
+      Provider<DrillControl> drills) {
+    this.hasWork =
+        configuration.api().clients().values().stream().anyMatch(one -> one.callback().isPresent())
+            || !configuration.incidents().drillTargets().isEmpty();
     this.keeper = keeper;
-    this.factory = () -> factory(client, protection, due.get(), checks.get(), callbacks.get());
+    this.factory =
+        () -> factory(client, protection, due.get(), checks.get(), callbacks.get(), drills.get());
   }
 
   private static WorkerFactory factory(
@@ -80,7 +85,10 @@ final class StarterWorker {
                 .setDefaultDeadlockDetectionTimeout(ROUND.toMillis())
                 .build());
     worker.registerWorkflowImplementationTypes(
-        ScheduleWorkflow.Waking.class, NightlyReadiness.class, CallbackWorkflow.Following.class);
+        ScheduleWorkflow.Waking.class,
+        NightlyReadiness.class,
+        CallbackWorkflow.Following.class,
+        DrillsOfTarget.class);
     worker.registerActivitiesImplementations(steps);
     return factory;
   }
@@ -92,7 +100,7 @@ final class StarterWorker {
 
   private void round() {
     try {
-      if (callsBack) {
+      if (hasWork) {
         poll();
       }
       keeper.keep(this::poll);

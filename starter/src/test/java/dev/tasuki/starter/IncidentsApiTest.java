@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.workflow.RunMemo;
 import dev.tasuki.workflow.RunTags;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -92,6 +93,58 @@ final class IncidentsApiTest {
             .newUntypedWorkflowStub(run)
             .describe()
             .<String>getMemo(RunMemo.INCIDENT, String.class, String.class));
+  }
+
+  @Test
+  void reportAndSummaryComeInEachFormatAndRefuseOtherWords() {
+    String one = INCIDENTS + "/" + id(open(ALICE, ""));
+    assertThat(json(starter.get(one + "/report", ALICE)).path("missing")).hasSize(3);
+    assertThat(
+            starter.get(one + "/report?format=markdown&language=ja&zone=Asia/Tokyo", ALICE).body())
+        .startsWith("# 障害報告書 INC-")
+        .contains("JST");
+    assertThat(starter.get(one + "/report?format=pdf", ALICE).body()).startsWith("%PDF-");
+    assertThat(starter.get(one + "/summary?worded=true", ALICE).body())
+        .contains("No model is configured", "alice opened it");
+    for (String query :
+        List.of(
+            "format=doc",
+            "language=de",
+            "zone=Mars",
+            "from=2026-13-01",
+            "from=%2B999999999-12-31",
+            "from=2026-10-01&until=2026-10-01")) {
+      refused(starter.get("/api/v1/incident-figures?" + query, ALICE), 400, "write for example");
+    }
+  }
+
+  @Test
+  void aRestrictedIncidentIsInNoStrangersReportSummaryOrFigures() {
+    String figures = "/api/v1/incident-figures?from=2000-01-01&until=2200-01-01";
+    int before = json(starter.get(figures, ALICE)).path("incidents").asInt();
+    int seen = json(starter.get(figures, StarterFixture.DAVE)).path("incidents").asInt();
+    String one = INCIDENTS + "/" + id(open(ALICE, ",'restrictedTo':'@sre'"));
+    refused(starter.get(one + "/report", StarterFixture.DAVE), 404, "TSK350");
+    refused(starter.get(one + "/summary", StarterFixture.DAVE), 404, "TSK350");
+    assertThat(json(starter.get(figures, StarterFixture.DAVE)).path("incidents").asInt())
+        .isEqualTo(seen);
+    assertThat(json(starter.get(figures, ALICE)).path("incidents").asInt()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void withoutMarksAndOrganisersNothingIsADrill() {
+    String start =
+        "{'runbook':'node-replace','target':'prod-b','parameters':{'node':'n1'},'drill':true}";
+    refused(
+        starter.post("/api/v1/runs", ALICE, start.replace('\'', '"')),
+        403,
+        "not marked for drills");
+    refused(starter.post("/api/v1/drills", ALICE, "{\"scenario\":\"a\"}"), 403, "only organisers");
+    refused(starter.get("/api/v1/drills", ALICE), 403, "only organisers");
+    refused(
+        starter.post("/api/v1/drills/abort", ALICE, "{\"word\":\"stop\"}"),
+        403,
+        "no drill that is on");
   }
 
   @Test

@@ -65,6 +65,7 @@ public final class Sentences {
                 "slack",
                 "systems",
                 "trials",
+                "drills",
                 "catalogue",
                 "operations"),
             List.of("phrases"),

@@ -130,7 +130,7 @@ final class HandsFactory {
         new TemporalHistories(client),
         policies::of,
         places::find,
-        new ReachableTargets(configuration)::check,
+        new ReachableTargets(configuration),
         TaskQueues.DEFAULT,
         InstantSource.system());
   }

@@ -7,6 +7,8 @@ import dev.tasuki.api.AnswerRequest;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.api.DrillAbortRequest;
+import dev.tasuki.api.DrillRequest;
 import dev.tasuki.api.FreezeRequest;
 import dev.tasuki.api.ReviewRequest;
 import dev.tasuki.api.ScheduleRequest;
@@ -116,6 +118,15 @@ final class RequestBodies {
         fields.truth("everything"),
         fields.text("reason").orElse(""),
         fields.clickId());
+  }
+
+  static DrillRequest drill(byte[] body) {
+    Fields fields = Fields.of(body, DrillRequest.class);
+    return new DrillRequest(fields.required("scenario"), fields.clickId());
+  }
+
+  static DrillAbortRequest drillAbort(byte[] body) {
+    return new DrillAbortRequest(Fields.of(body, DrillAbortRequest.class).required("word"));
   }
 
   static FreezeRequest freeze(byte[] body) {

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.api.StartRequest;
+import dev.tasuki.configuration.IncidentSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incident.IncidentIds;
 import dev.tasuki.incident.IncidentView;
@@ -25,12 +26,14 @@ public final class RunOccasions {
 
   private final TemporalIncidents incidents;
   private final IncidentNames names;
+  private final IncidentSettings settings;
 
   /** A group of tasuki.yml that has this name stays an ordinary group. */
   private final boolean commanderIsGroup;
 
   public RunOccasions(TemporalIncidents incidents, TasukiConfiguration configuration) {
     this.incidents = incidents;
+    this.settings = configuration.incidents();
     this.names = new IncidentNames(configuration);
     this.commanderIsGroup = configuration.people().groups().containsKey(IncidentView.COMMANDER);
   }
@@ -44,6 +47,9 @@ public final class RunOccasions {
             .filter(id -> incidents.restriction(person, id).isPresent())
             .map(incidents::view);
     if (found.isEmpty()) {
+      if (drill && target.isPlace()) {
+        settings.checkForDrills(target.name());
+      }
       return Occasion.of(label, drill);
     }
     IncidentView incident = found.get();

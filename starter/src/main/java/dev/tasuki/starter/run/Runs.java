@@ -117,6 +117,17 @@ public final class Runs {
   }
 
   /**
+   * Starts a run of a drill that only one group knows of.
+   *
+   * @throws RunbookException as {@link #start(Person, StartRequest, Optional)}
+   */
+  public StartAnswer startHidden(
+      Person person, StartRequest request, String requestId, String group) {
+    Occasion hidden = new Occasion("", true, Optional.of(group), Optional.empty());
+    return start(allowed(person, request, Optional.of(requestId)).on(Optional.of(hidden)));
+  }
+
+  /**
    * What a start would do; nothing is started.
    *
    * @throws RunbookException as {@link #start(Person, StartRequest, Optional)}

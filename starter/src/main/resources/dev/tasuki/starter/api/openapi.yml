@@ -397,6 +397,110 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incidents/{id}/report:
+    get:
+      operationId: reportOfIncident
+      summary: The report of ten fields; once signed, as it was then
+      parameters:
+        - { name: id, in: path, required: true, description: "Whole id, or its number.", schema: { type: string } }
+        - { $ref: "#/components/parameters/PaperFormat" }
+        - { $ref: "#/components/parameters/PaperLanguage" }
+        - { $ref: "#/components/parameters/PaperZone" }
+      responses:
+        "200":
+          description: In JSON the ten fields are occurred, detected, cause, scope, course, timeTaken, recovery, prevention, evidence and reports
+          content:
+            application/json:
+              schema: { type: object, additionalProperties: true }
+            text/markdown:
+              schema: { type: string }
+            application/pdf:
+              schema: { type: string, format: binary }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incidents/{id}/summary:
+    get:
+      operationId: summaryOfIncident
+      summary: For whoever joins late
+      parameters:
+        - { name: id, in: path, required: true, description: "Whole id, or its number.", schema: { type: string } }
+        - { name: worded, in: query, description: Has the configured model word it as well., schema: { type: boolean } }
+        - { $ref: "#/components/parameters/PaperFormat" }
+        - { $ref: "#/components/parameters/PaperLanguage" }
+        - { $ref: "#/components/parameters/PaperZone" }
+      responses:
+        "200":
+          description: In JSON a headline, and sections with a heading and lines
+          content:
+            application/json:
+              schema: { type: object, additionalProperties: true }
+            text/markdown:
+              schema: { type: string }
+            application/pdf:
+              schema: { type: string, format: binary }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/incident-figures:
+    get:
+      operationId: figuresOfIncidents
+      summary: Response times, runs by runbook and load by person
+      parameters:
+        - { name: from, in: query, description: The first day; by default that of this quarter., schema: { type: string, format: date } }
+        - { name: until, in: query, description: The day after the last; by default three months on., schema: { type: string, format: date } }
+        - { $ref: "#/components/parameters/PaperFormat" }
+        - { $ref: "#/components/parameters/PaperLanguage" }
+        - { $ref: "#/components/parameters/PaperZone" }
+      responses:
+        "200":
+          description: Of the incidents that the caller may see and that were opened in the period
+          content:
+            application/json:
+              schema: { type: object, additionalProperties: true }
+            text/markdown:
+              schema: { type: string }
+            application/pdf:
+              schema: { type: string, format: binary }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/drills:
+    get:
+      operationId: listDrills
+      summary: The last drills of all marked targets, the newest first; for organisers
+      responses:
+        "200":
+          description: How far each has come, and its score
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/DrillProgress" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: startDrill
+      summary: Plays a scenario; for organisers
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/DrillRequest" }
+      responses:
+        "200":
+          description: It has begun, or had begun
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DrillProgress" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/drills/abort:
+    post:
+      operationId: abortDrill
+      summary: Ends the drill that has this abort word; for anybody
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/DrillAbortRequest" }
+      responses:
+        "200":
+          description: It ends, and everything is put back
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Answer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/breakers:
     get:
       operationId: listBreakers
@@ -489,6 +593,20 @@ components:
       scheme: bearer
       description: Of the integration in tasuki.yml.
   parameters:
+    PaperFormat:
+      name: format
+      in: query
+      schema: { type: string, enum: [json, markdown, pdf], default: json }
+    PaperLanguage:
+      name: language
+      in: query
+      description: By default that of tasuki.yml.
+      schema: { type: string, enum: [en, ja] }
+    PaperZone:
+      name: zone
+      in: query
+      description: Such as Asia/Tokyo; by default that of tasuki.yml.
+      schema: { type: string }
     Run:
       name: id
       in: path
@@ -547,6 +665,35 @@ components:
         approvers: { type: array, items: { type: string }, description: Groups that may let a held step pass. }
         reason: { type: string, maxLength: 1000, description: Required to declare. }
         clickId: { $ref: "#/components/schemas/ClickId" }
+    DrillRequest:
+      type: object
+      required: [scenario]
+      properties:
+        scenario: { type: string, description: The text of its file. }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    DrillAbortRequest:
+      type: object
+      required: [word]
+      properties:
+        word: { type: string }
+    DrillProgress:
+      type: object
+      properties:
+        id: { type: string }
+        scenario: { type: string }
+        objective: { type: string }
+        target: { type: string }
+        organiser: { type: string }
+        started: { type: string, format: date-time }
+        until: { type: string, format: date-time }
+        played: { type: integer }
+        injects: { type: integer }
+        incident: { type: string, description: Empty before the first alert. }
+        faults: { type: array, items: { type: string }, description: Ids of runs. }
+        ending: { type: object, additionalProperties: true, description: "Why it ended, and a detail." }
+        score: { type: object, additionalProperties: true, description: "The total, and the items." }
+        left: { type: array, items: { type: string }, description: What could not be put back. }
+        over: { type: boolean }
     SwitchesAnswer:
       type: object
       properties:

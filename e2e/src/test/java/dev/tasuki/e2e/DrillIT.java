@@ -1,0 +1,236 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.drill.DrillProgress;
+import dev.tasuki.incident.drill.DrillScore;
+import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A drill from its file to its score and report, on real parts, as people type it. */
+@Timeout(900)
+@OnlyInKillMatrix
+final class DrillIT {
+  @TempDir Path folder;
+
+  @Test
+  void aDrillIsHiddenOutlivesRestartsStaysOnItsTargetAndIsPutBack() throws IOException {
+    try (Sandbox sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
+      prepare(sandbox);
+      Cli organiser = new Cli(sandbox, "taro");
+      Cli responder = new Cli(sandbox, "hanako");
+      String node = sandbox.kubernetes().nodes().getFirst().at("/metadata/name").asText();
+      String scenario = scenario(sandbox.clusterName(), "drill-cordon", node);
+
+      assertThat(responder.say("drill", "start", scenario)).contains("only organisers");
+      assertThat(organiser.say("drill", "start", scenario)).contains("Drill node-lost");
+      DrillProgress playing =
+          await(sandbox, drill -> drill.played() == 4 && cordoned(sandbox, node));
+      String incident = playing.incident();
+      assertThat(organiser.say("drill", "start", scenario)).contains("is not over");
+      assertThat(responder.say("runs") + responder.say("show", playing.faults().getFirst()))
+          .doesNotContain("Take a node out");
+      assertThat(responder.say("incident", "summary", incident))
+          .startsWith("TRAINING")
+          .contains("ひまわり", "A release went out", "Are payments failing?")
+          .doesNotContain("taro", "drill-cordon");
+
+      sandbox.killStarter();
+      sandbox.killWorker();
+      sandbox.startApplications();
+      for (String line :
+          List.of(
+              "acknowledge %s",
+              "severity %s sev2 決済に影響",
+              "news %s 調査中です",
+              "news %s 復旧しました --outside",
+              "field %s cause ノードが cordon されていた",
+              "phase %s resolved")) {
+        assertThat(responder.say(("incident " + line.formatted(incident)).split(" ", -1)))
+            .as(line)
+            .doesNotContain("tasuki: ");
+      }
+      DrillProgress over = await(sandbox, DrillProgress::over);
+      assertThat(over.left()).isEmpty();
+      assertThat(cordoned(sandbox, node)).isFalse();
+      assertThat(over.score().orElseThrow().items())
+          .contains(new DrillScore.Item("severity", 10, 10), new DrillScore.Item("news", 15, 15));
+
+      assertThat(responder.say("incident", "report", incident))
+          .contains("## 3. Cause\n\n- ノードが cordon されていた", "hanako set the severity to SEV2");
+      Path pdf = folder.resolve("report.pdf");
+      assertThat(
+              responder.say(
+                  "incident", "report", incident, "--language", "ja", "--pdf", pdf.toString()))
+          .startsWith("Written");
+      assertThat(Files.readString(pdf, StandardCharsets.ISO_8859_1)).startsWith("%PDF-");
+      assertThat(
+              responder.say("incident", "figures", "--from", "2000-01-01", "--until", "2200-01-01"))
+          .contains("Incidents: 0; drills, which are in no other figure: 1");
+
+      staysOnItsTarget(sandbox, organiser, responder, node);
+      plantsLogs(sandbox, organiser, responder);
+    }
+  }
+
+  /** The starter refuses what a scenario names, and the worker what only a runbook does. */
+  private void staysOnItsTarget(Sandbox sandbox, Cli organiser, Cli responder, String node)
+      throws IOException {
+    assertThat(
+            organiser.say(
+                "drill", "start", scenario(sandbox.neighbourName(), "drill-cordon", node)))
+        .contains("not marked for drills");
+    assertThat(
+            organiser.say("drill", "start", scenario(sandbox.clusterName(), "drill-astray", node)))
+        .contains("Drill node-lost");
+    String run = await(sandbox, drill -> !drill.over() && drill.played() == 4).faults().getFirst();
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(2),
+                () ->
+                    sandbox
+                        .api()
+                        .run(run, sandbox.person("taro"))
+                        .view()
+                        .wrong()
+                        .contains("not marked for drills")))
+        .isTrue();
+    assertThat(cordoned(sandbox, node)).isFalse();
+
+    assertThat(responder.say("drill", "abort", "asagao")).contains("no drill that is on");
+    assertThat(responder.say("drill", "abort", "ひまわり")).contains("is put back");
+    var _ = await(sandbox, DrillProgress::over);
+    assertThat(organiser.say("drill", "show")).contains("aborted by hanako", "Last time: ");
+  }
+
+  /** The second organiser approves; the abort word is said in the incident. */
+  private void plantsLogs(Sandbox sandbox, Cli organiser, Cli responder) throws IOException {
+    String group = "{\"logGroupName\":\"audit\"}";
+    var _ = sandbox.aws().call("logs:CreateLogGroup", group);
+    Path scenario =
+        Files.writeString(
+            folder.resolve("logs.yaml"),
+            """
+        drill: leak
+        target: prod
+        abort-word: asagao
+        injects:
+          - { at: 0s, fault: { runbook: drill-plant-logs, with: { group: audit, stream: night, line: root logged in } } }
+          - { at: 1s, alert: { title: Odd login } }
+        """);
+    assertThat(organiser.say("drill", "start", scenario.toString())).contains("Drill leak");
+    DrillProgress playing =
+        await(sandbox, drill -> drill.scenario().equals("leak") && drill.played() == 2);
+    String run = playing.faults().getFirst();
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(2),
+                () -> !sandbox.api().run(run, sandbox.person("jiro")).view().questions().isEmpty()))
+        .isTrue();
+    String digest =
+        sandbox.api().run(run, sandbox.person("jiro")).view().questions().getFirst().digest();
+    assertThat(
+            new Cli(sandbox, "jiro")
+                .say("approve", run, "--digest", digest, "--confirm", "prod", "--reason", "drill"))
+        .doesNotContain("tasuki: ");
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(2),
+                () ->
+                    sandbox
+                        .aws()
+                        .call("logs:FilterLogEvents", group)
+                        .toString()
+                        .contains("root logged in")))
+        .isTrue();
+
+    assertThat(responder.say("incident", "fact", playing.incident(), "asagao"))
+        .doesNotContain("tasuki: ");
+    DrillProgress over = await(sandbox, DrillProgress::over);
+    assertThat(over.ending())
+        .contains(new DrillProgress.Ending(DrillProgress.Why.ABORTED, "hanako"));
+    assertThat(over.left()).isEmpty();
+    assertThat(sandbox.aws().call("logs:DescribeLogStreams", group).path("logStreams")).isEmpty();
+  }
+
+  private void prepare(Sandbox sandbox) throws IOException {
+    Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
+    String cordon =
+        Files.readString(SharedSandbox.home().resolve("docs/examples/drills/drill-cordon.yaml"));
+    Files.writeString(runbooks.resolve("drill-cordon.yaml"), cordon);
+    Files.writeString(
+        runbooks.resolve("drill-astray.yaml"),
+        cordon
+            .replace("drill-cordon", "drill-astray")
+            .replace(
+                "  - id: aside\n",
+                "  - id: aside\n    target: %s\n".formatted(sandbox.neighbourName())));
+    Files.copy(
+        SharedSandbox.home().resolve("docs/examples/drills/drill-plant-logs.yaml"),
+        runbooks.resolve("drill-plant-logs.yaml"));
+    String cluster = sandbox.clusterName() + ": { environment: ";
+    sandbox.configure(
+        yaml ->
+            yaml.replace(cluster + "production", cluster + "test, drills: true")
+                    .replace("  groups:\n", "  groups:\n    \"@drill-organisers\": [taro, jiro]\n")
+                    .replace("production, account: prod,", "production,")
+                    .replace(
+                        "    environment: production\n",
+                        "    environment: test\n    drills: true\n")
+                    .replace("approvers: [", "approvers: [\"@drill-organisers\", ")
+                + "drills: { organisers: \"@drill-organisers\" }\n");
+    sandbox.startApplications();
+  }
+
+  private String scenario(String target, String runbook, String node) throws IOException {
+    String text =
+        """
+      drill: node-lost
+      target: %s
+      abort-word: ひまわり
+      injects:
+        - { at: 0s, fault: { runbook: %s, with: { node: %s } } }
+        - { at: 1s, alert: { title: 決済の Pod が Pending, severity: sev3 } }
+        - { at: 2s, sign: A release went out }
+        - { at: 3s, press: Are payments failing? }
+      expect: { severity: sev2 }
+      """
+            .formatted(target, runbook, node);
+    return Files.writeString(folder.resolve(target + runbook + ".yaml"), text).toString();
+  }
+
+  private static boolean cordoned(Sandbox sandbox, String node) {
+    return sandbox.kubernetes().node(node).orElseThrow().at("/spec/unschedulable").asBoolean();
+  }
+
+  private static DrillProgress await(Sandbox sandbox, Predicate<DrillProgress> wanted) {
+    List<String> seen = new ArrayList<>();
+    boolean came =
+        Await.until(
+            Duration.ofMinutes(3),
+            () -> {
+              StarterApi.Answer answer =
+                  sandbox.api().get("/api/v1/drills", sandbox.person("taro"));
+              seen.add(answer.body());
+              return answer.status() == 200
+                  && wanted.test(Json.read(answer.body(), DrillProgress[].class)[0]);
+            });
+    assertThat(came).as(seen.getLast()).isTrue();
+    return Json.read(seen.getLast(), DrillProgress[].class)[0];
+  }
+}

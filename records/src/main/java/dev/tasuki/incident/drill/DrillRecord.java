@@ -1,0 +1,15 @@
+package dev.tasuki.incident.drill;
+
+import dev.tasuki.record.Person;
+import java.time.Instant;
+
+/**
+ * A drill, as an organiser asked for it and the starter signs it.
+ *
+ * @param organisers the group, with {@code @}, that alone sees its faults
+ */
+public record DrillRecord(
+    String id, DrillScenario scenario, Person organiser, String organisers, Instant at) {
+  /** The name under which a drill speaks in its incident, so that no organiser is given away. */
+  public static final String CONTROL = "drill:control";
+}

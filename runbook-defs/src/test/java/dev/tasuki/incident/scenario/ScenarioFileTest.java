@@ -1,0 +1,100 @@
+package dev.tasuki.incident.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.drill.DrillScenario;
+import dev.tasuki.incident.drill.Inject;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.ProblemText;
+import dev.tasuki.problem.Problems;
+import dev.tasuki.yaml.SourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+class ScenarioFileTest {
+  private static final String HEAD = "drill: a\ntarget: t\nabort-word: stop\n";
+
+  private static List<String> told(String text) {
+    Problems problems = new Problems();
+    assertThat(ScenarioFile.read(new SourceText("s.yaml", text), problems)).isEmpty();
+    assertThat(problems.sorted())
+        .allSatisfy(
+            one ->
+                assertThat(ProblemText.in(one.message(), Locale.JAPANESE))
+                    .isNotEqualTo(one.message()));
+    return problems.sorted().stream()
+        .map(one -> one.place().line() + ": " + one.message())
+        .toList();
+  }
+
+  @Test
+  void theScenarioOfTheManualIsRightAndTravelsAsJson() throws IOException {
+    String page = Files.readString(Path.of("../docs/drills.md"));
+    int begin = page.indexOf("drill: node-lost-at-night");
+    Problems problems = new Problems();
+    DrillScenario scenario =
+        ScenarioFile.read(
+                new SourceText("s.yaml", page.substring(begin, page.indexOf("```", begin))),
+                problems)
+            .orElseThrow(() -> new AssertionError(problems.sorted()));
+    assertThat(scenario.injects())
+        .hasSize(5)
+        .endsWith(
+            new Inject.Press(Duration.ofMinutes(20), "Is it true that payments are failing?"));
+    assertThat(scenario.abortedBy(" ひまわり")).isTrue();
+    assertThat(Json.read(Json.write(scenario), DrillScenario.class)).isEqualTo(scenario);
+  }
+
+  @Test
+  void injectsAreSortedAndEveryTargetIsKnown() {
+    String text =
+        HEAD
+            + """
+        injects:
+          - { at: 5m, alert: { title: x } }
+          - { at: 1m, fault: { runbook: r, target: u, restore: { runbook: s, target: v } } }
+        """;
+    DrillScenario scenario =
+        ScenarioFile.read(new SourceText("s.yaml", text), new Problems()).orElseThrow();
+    assertThat(scenario.injects().getFirst()).isInstanceOf(Inject.Fault.class);
+    assertThat(scenario.targets()).containsExactly("t", "u", "v");
+  }
+
+  @Test
+  void allMistakesAreToldAtOnce() {
+    assertThat(
+            told(
+                """
+            drill: a
+            target: t
+            abort-word: no
+            duration: 5h
+            injects:
+              - { at: 6h, sign: "" }
+              - { at: 1m, sign: a, press: b }
+              - { at: 1m, alert: { title: x, color: red } }
+            """))
+        .containsExactly(
+            "3: abort-word is out of bounds",
+            "4: duration is out of bounds",
+            "6: this inject comes when the drill is over",
+            "6: sign is out of bounds",
+            "7: an inject is exactly one of: fault, alert, sign, absent, press",
+            "8: \"alert\" has no key \"color\"");
+  }
+
+  @Test
+  void somebodyHasToBeCalledBeforeAnythingIsTold() {
+    assertThat(told(HEAD + "injects: []"))
+        .containsExactly("4: no inject is an alert, so that nobody is called");
+    assertThat(told(HEAD + "injects: [{ at: 0s, sign: a }, { at: 1m, alert: { title: x } }]"))
+        .containsExactly(
+            "4: this inject comes before the first alert, when there is no incident to tell");
+    assertThat(told("[1]")).hasSize(1);
+  }
+}

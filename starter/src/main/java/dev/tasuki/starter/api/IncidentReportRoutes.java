@@ -1,0 +1,164 @@
+package dev.tasuki.starter.api;
+
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.report.FiguresText;
+import dev.tasuki.incident.report.IncidentFigures;
+import dev.tasuki.incident.report.IncidentReport;
+import dev.tasuki.incident.report.ReportText;
+import dev.tasuki.incident.text.IncidentSummary;
+import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incident.text.Wording;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.starter.report.ReportPdf;
+import dev.tasuki.starter.report.SummaryWording;
+import dev.tasuki.starter.text.Bounded;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Produces;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.IsoFields;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The report and the summary of an incident, and the figures of many, over HTTP. */
+@Controller("/api/v1")
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class IncidentReportRoutes {
+  private static final String JSON = "json";
+  private static final String MARKDOWN = "markdown";
+  private static final String PDF = "pdf";
+  private static final int QUARTER_MONTHS = 3;
+
+  private final Incidents incidents;
+  private final TasukiConfiguration configuration;
+  private final SummaryWording wording;
+  private final Clock clock;
+
+  IncidentReportRoutes(
+      Incidents incidents, TasukiConfiguration configuration, Secrets secrets, Clock clock) {
+    this.incidents = incidents;
+    this.configuration = configuration;
+    this.wording = new SummaryWording(configuration.incidents().model(), secrets::find);
+    this.clock = clock;
+  }
+
+  @Get("/incidents/{id}/report")
+  @Produces(MediaType.ALL)
+  HttpResponse<byte[]> report(HttpRequest<?> request, String id) {
+    IncidentReport report = IncidentReport.of(view(request, id));
+    return answer(
+        request, report, ReportText.of(report, language(request), zone(request)), report.id());
+  }
+
+  @Get("/incidents/{id}/summary")
+  @Produces(MediaType.ALL)
+  HttpResponse<byte[]> summary(HttpRequest<?> request, String id) {
+    IncidentView view = view(request, id);
+    IncidentText summary =
+        IncidentSummary.of(view, clock.instant(), language(request), zone(request));
+    if (word(request, "worded", "false", "true").filter("true"::equals).isPresent()) {
+      boolean restricted = !view.opening().restrictedTo().isEmpty();
+      summary = wording.worded(summary, restricted, new Wording(language(request), zone(request)));
+    }
+    return answer(request, summary, summary, view.id());
+  }
+
+  /** Of this quarter, unless the period is given. */
+  @Get("/incident-figures")
+  @Produces(MediaType.ALL)
+  HttpResponse<byte[]> figures(HttpRequest<?> request) {
+    ZoneId zone = zone(request);
+    LocalDate quarter =
+        LocalDate.ofInstant(clock.instant(), zone).with(IsoFields.DAY_OF_QUARTER, 1);
+    LocalDate from =
+        parsed(request, "from", IncidentReportRoutes::day, "2026-10-01").orElse(quarter);
+    LocalDate until =
+        parsed(request, "until", IncidentReportRoutes::day, "2027-01-01")
+            .orElse(from.plusMonths(QUARTER_MONTHS));
+    if (!until.isAfter(from)) {
+      throw wrong("until", until.toString(), from.plusMonths(QUARTER_MONTHS).toString());
+    }
+    IncidentFigures figures =
+        IncidentFigures.of(
+            incidents.list(ApiAuthentication.personOf(request), true),
+            from.atStartOfDay(zone).toInstant(),
+            until.atStartOfDay(zone).toInstant(),
+            clock.instant(),
+            zone);
+    return answer(
+        request, figures, FiguresText.of(figures, language(request), zone), from + "/" + until);
+  }
+
+  /** With a year of four digits. */
+  private static LocalDate day(String text) {
+    return LocalDate.parse(text.startsWith("+") || text.startsWith("-") ? "" : text);
+  }
+
+  private IncidentView view(HttpRequest<?> request, String id) {
+    return incidents.view(ApiAuthentication.personOf(request), id);
+  }
+
+  private HttpResponse<byte[]> answer(
+      HttpRequest<?> request, Record data, IncidentText text, String name) {
+    return switch (word(request, "format", JSON, MARKDOWN, PDF).orElse(JSON)) {
+      case MARKDOWN ->
+          HttpResponse.ok(text.markdown().getBytes(StandardCharsets.UTF_8))
+              .contentType("text/markdown; charset=utf-8");
+      case PDF ->
+          HttpResponse.ok(ReportPdf.of(text, name, language(request)))
+              .contentType(MediaType.APPLICATION_PDF);
+      default ->
+          HttpResponse.ok(Json.write(data).getBytes(StandardCharsets.UTF_8))
+              .contentType(MediaType.APPLICATION_JSON);
+    };
+  }
+
+  private Locale language(HttpRequest<?> request) {
+    return word(request, "language", "en", "ja").map(Locale::of).orElse(configuration.language());
+  }
+
+  private ZoneId zone(HttpRequest<?> request) {
+    return parsed(request, "zone", ZoneId::of, "Asia/Tokyo").orElse(configuration.zone());
+  }
+
+  private static Optional<String> word(HttpRequest<?> request, String name, String... known) {
+    Optional<String> word = request.getParameters().getFirst(name);
+    if (word.filter(given -> !List.of(known).contains(given)).isPresent()) {
+      throw wrong(name, word.orElseThrow(), String.join(", ", known));
+    }
+    return word;
+  }
+
+  private static <T> Optional<T> parsed(
+      HttpRequest<?> request, String name, Function<String, T> parser, String example) {
+    Optional<String> text = request.getParameters().getFirst(name);
+    try {
+      return text.map(parser);
+    } catch (DateTimeException e) {
+      throw wrong(name, text.orElse(""), example);
+    }
+  }
+
+  private static RunbookException wrong(String name, String value, String example) {
+    return new RunbookException(
+        RunbookError.USAGE_WRONG,
+        "the query has \"%s\" as \"%s\"; write for example: %s"
+            .formatted(Bounded.line(value, 60), name, example));
+  }
+}

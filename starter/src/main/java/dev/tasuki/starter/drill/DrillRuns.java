@@ -1,0 +1,166 @@
+package dev.tasuki.starter.drill;
+
+import dev.tasuki.api.CommandRequest;
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.configuration.IncidentSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.incident.drill.DrillRecord;
+import dev.tasuki.incident.drill.Inject;
+import dev.tasuki.incident.text.Bookkeeping;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.UndoState;
+import dev.tasuki.starter.background.StarterTasks;
+import dev.tasuki.starter.run.Decisions;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.text.Bounded;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The runs of a drill: starts its faults hidden, and has runs take their changes back. */
+@Singleton
+final class DrillRuns {
+  /** Such runbooks close the incident and review it, which is practised too. */
+  private static final String OF_PROCESS = "incident-";
+
+  private final IncidentSettings settings;
+  private final Runs runs;
+  private final Decisions decisions;
+
+  DrillRuns(TasukiConfiguration configuration, Runs runs, Decisions decisions) {
+    this.settings = configuration.incidents();
+    this.runs = runs;
+    this.decisions = decisions;
+  }
+
+  /** Refuses what a start would refuse, before anything is broken. */
+  void check(Person organiser, Inject.Start start) {
+    var _ = runs.plan(organiser, request(start));
+  }
+
+  /** The id of the run; the same key gives the same run. */
+  String start(DrillRecord drill, Inject.Start start, String key) {
+    return runs.startHidden(
+            drill.organiser(), request(start), drill.id() + "-" + key, drill.organisers())
+        .id();
+  }
+
+  private static StartRequest request(Inject.Start start) {
+    return new StartRequest(
+        start.runbook(),
+        Optional.of(start.target()),
+        start.parameters(),
+        Optional.of(Mode.EXECUTE.word()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(true));
+  }
+
+  /**
+   * Stops the runs of those who practised. What a run has finished is their recovery, and stays.
+   */
+  List<String> stop(DrillRecord drill, List<IncidentRun> ofIncident) {
+    List<String> left = new ArrayList<>();
+    boolean busy = false;
+    for (IncidentRun run : ofIncident.reversed()) {
+      if (run.runbook().startsWith(OF_PROCESS)) {
+        continue;
+      }
+      try {
+        if (run.open() || run.changes().stream().anyMatch(it -> it.undo() == UndoState.DEBT)) {
+          RunView view = aborted(drill, run.id());
+          busy |= busy(view);
+          left.addAll(
+              standing(view, change -> change.undo() == UndoState.DEBT || !change.certain()));
+        }
+      } catch (RunbookException e) {
+        if (e.error().category().passing()) {
+          throw e;
+        }
+        left.add("%s was not stopped: %s".formatted(run.id(), e.error().id()));
+      }
+    }
+    if (busy) {
+      throw StarterTasks.notYet();
+    }
+    return left;
+  }
+
+  /**
+   * What stands of a fault once its run is undone. A step without undo has said why it needs none.
+   */
+  List<String> undo(DrillRecord drill, String run) {
+    RunView view = aborted(drill, run);
+    if (busy(view)) {
+      throw StarterTasks.notYet();
+    }
+    return standing(
+        view,
+        change ->
+            !change.certain()
+                || (change.undo() != UndoState.UNDONE && change.undo() != UndoState.NONE));
+  }
+
+  /** Empty if the run has ended well. It may wait for an approval, and this with it. */
+  List<String> restored(DrillRecord drill, String run) {
+    RunView view = runs.page(drill.organiser(), run).view();
+    if (busy(view)) {
+      throw StarterTasks.notYet();
+    }
+    return view.state().good()
+        ? List.of()
+        : List.of("%s has not restored: %s".formatted(run, view.state().word()));
+  }
+
+  private RunView aborted(DrillRecord drill, String run) {
+    RunView view = runs.page(drill.organiser(), run).view();
+    if (view.target().isPlace() && !settings.forDrills(view.target().name())) {
+      throw DrillControl.foreign();
+    }
+    if (!view.state().ended()) {
+      try {
+        var _ =
+            decisions.command(
+                drill.organiser(),
+                run,
+                new CommandRequest("", 0, WayOn.ABORT, true, "the drill is over", drill.id()));
+      } catch (RunbookException e) {
+        // It may have ended meanwhile.
+        if (!runs.page(drill.organiser(), run).view().state().ended()) {
+          throw e;
+        }
+      }
+      return runs.page(drill.organiser(), run).view();
+    }
+    return view;
+  }
+
+  /**
+   * A run that is held for a debt or an unknown outcome waits for a person, and the drill does not.
+   */
+  private static boolean busy(RunView view) {
+    return !view.state().ended()
+        && (view.state() != RunState.HELD
+            || view.changes().stream()
+                .noneMatch(it -> it.undo() == UndoState.DEBT || !it.certain()));
+  }
+
+  private static List<String> standing(RunView view, Predicate<RunView.Change> stands) {
+    return view.changes().stream()
+        .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
+        .map(
+            change ->
+                "%s has not taken back: %s".formatted(view.id(), Bounded.line(change.what(), 200)))
+        .limit(20)
+        .toList();
+  }
+}

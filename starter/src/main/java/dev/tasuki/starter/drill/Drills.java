@@ -1,0 +1,241 @@
+package dev.tasuki.starter.drill;
+
+import dev.tasuki.api.DrillRequest;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.Verb;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.drill.DrillProgress;
+import dev.tasuki.incident.drill.DrillRecord;
+import dev.tasuki.incident.drill.DrillScenario;
+import dev.tasuki.incident.drill.Inject;
+import dev.tasuki.incident.scenario.ScenarioFile;
+import dev.tasuki.json.Json;
+import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.Problems;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.Signed;
+import dev.tasuki.signature.Signer;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.yaml.SourceText;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowOptions;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Starts, shows and aborts drills. */
+@Singleton
+public final class Drills {
+  private final TasukiConfiguration configuration;
+  private final WorkflowClient client;
+  private final Incidents incidents;
+  private final DrillRuns runs;
+  private final Runbooks runbooks;
+  private final Signer signer;
+  private final Audit audit;
+  private final Clock clock;
+
+  Drills(
+      TasukiConfiguration configuration,
+      WorkflowClient client,
+      Incidents incidents,
+      DrillRuns runs,
+      Runbooks runbooks,
+      Signer signer,
+      Audit audit,
+      Clock clock) {
+    this.configuration = configuration;
+    this.client = client;
+    this.incidents = incidents;
+    this.runs = runs;
+    this.runbooks = runbooks;
+    this.signer = signer;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /**
+   * Starts a drill, if all of it could be played and put back.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code USAGE_WRONG}; what a start of one of its
+   *     runbooks throws
+   */
+  public DrillProgress start(Person person, DrillRequest request) {
+    try {
+      String organisers = organisers(person);
+      DrillScenario scenario = read(request.scenario());
+      scenario.targets().forEach(configuration.incidents()::checkForDrills);
+      String id =
+          "drill-"
+              + Json.digest(List.of(person.name(), request.clickId()))
+                  .substring("sha256:".length())
+                  .substring(0, 16);
+      Optional<DrillProgress> repeated = find(scenario.target(), id);
+      if (repeated.isPresent()) {
+        return repeated.get();
+      }
+      check(person, scenario);
+      play(
+          signer.sign(
+              new DrillRecord(
+                  id,
+                  scenario,
+                  person,
+                  organisers,
+                  clock.instant().truncatedTo(ChronoUnit.MILLIS))));
+      return find(scenario.target(), id)
+          .orElseThrow(
+              () ->
+                  new RunbookException(
+                      RunbookError.NOT_ALLOWED,
+                      "another drill on \"%s\" is not over; see: tasuki drill show"
+                          .formatted(scenario.target())));
+    } catch (RunbookException e) {
+      audit.refused("drill", person.name(), "", e);
+      throw e;
+    }
+  }
+
+  /** The drills of all marked targets, the newest first; for organisers only. */
+  public List<DrillProgress> list(Person person) {
+    var _ = organisers(person);
+    return configuration.incidents().drillTargets().stream()
+        .flatMap(target -> of(target).stream())
+        .sorted(Comparator.comparing(DrillProgress::started).reversed())
+        .toList();
+  }
+
+  /**
+   * Ends the drills that have this abort word; anybody may. Another word does not tell whether a
+   * drill is on.
+   */
+  public void abort(Person person, String word) {
+    List<String> targets =
+        configuration.incidents().drillTargets().stream()
+            .filter(target -> ask(target, workflow -> workflow.abortedBy(word)).orElse(false))
+            .toList();
+    if (targets.isEmpty()) {
+      RunbookException none =
+          new RunbookException(
+              RunbookError.NOT_ALLOWED,
+              "no drill that is on has this abort word; it stands in the first line of the incident's log");
+      audit.refused("drill", person.name(), "", none);
+      throw none;
+    }
+    for (String target : targets) {
+      var _ =
+          ask(
+              target,
+              workflow -> {
+                workflow.abort(word, person.name());
+                return true;
+              });
+    }
+  }
+
+  private String organisers(Person person) {
+    return configuration
+        .incidents()
+        .drillOrganisers()
+        .filter(person.groups()::contains)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.NOT_ALLOWED,
+                    "only organisers start and see drills; their group is named under drills.organisers in tasuki.yml"));
+  }
+
+  private static DrillScenario read(String text) {
+    Problems problems = new Problems();
+    return ScenarioFile.read(new SourceText("scenario", text), problems)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.USAGE_WRONG,
+                    "the scenario has a mistake in line %d; see them all with: tasuki drill check"
+                        .formatted(problems.sorted().getFirst().place().line())));
+  }
+
+  private void check(Person person, DrillScenario scenario) {
+    scenario.expected().runbooks().forEach(runbooks::get);
+    Allowances allowances = new Allowances(configuration.policy().may(), configuration.api());
+    for (Inject inject : scenario.injects()) {
+      if (inject instanceof Inject.Fault fault) {
+        fault.starts().forEach(start -> runs.check(person, start));
+        // Who may not abort the run could not put it back.
+        allowances.check(
+            person,
+            Verb.COMMAND,
+            fault.start().runbook(),
+            new TargetLookup(configuration)
+                .find(fault.start().target())
+                .orElseThrow()
+                .environment());
+      }
+      if (inject instanceof Inject.Absence away
+          && !configuration.people().members().containsKey(away.person())) {
+        throw new RunbookException(
+            RunbookError.USAGE_WRONG,
+            "the scenario has \"%s\" as absent, who is no member in tasuki.yml"
+                .formatted(Bounded.line(away.person(), 60)));
+      }
+    }
+    Optional<IncidentView> real = DrillControl.realIncident(incidents, person);
+    if (real.isPresent()) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          "%s is a real incident of %s; no drill begins until it is resolved"
+              .formatted(real.get().id(), real.get().severity()));
+    }
+  }
+
+  private void play(Signed<DrillRecord> drill) {
+    String id = DrillWorkflow.idOf(drill.body().scenario().target());
+    WorkflowOptions options =
+        WorkflowOptions.newBuilder().setWorkflowId(id).setTaskQueue(TaskQueues.STARTER).build();
+    try {
+      var _ =
+          client
+              .newUntypedWorkflowStub(DrillWorkflow.TYPE, options)
+              .signalWithStart(
+                  "play", new Object[] {drill}, new Object[] {new DrillWorkflow.Played(List.of())});
+    } catch (WorkflowException e) {
+      throw TemporalFailures.ofServer(e, id);
+    }
+  }
+
+  private Optional<DrillProgress> find(String target, String id) {
+    return of(target).stream().filter(drill -> drill.id().equals(id)).findFirst();
+  }
+
+  private List<DrillProgress> of(String target) {
+    return ask(target, workflow -> workflow.drills().drills()).orElse(List.of());
+  }
+
+  /** Empty where no drill was ever played. */
+  private <T> Optional<T> ask(String target, Function<DrillWorkflow, T> call) {
+    String id = DrillWorkflow.idOf(target);
+    try {
+      return Optional.of(call.apply(client.newWorkflowStub(DrillWorkflow.class, id)));
+    } catch (WorkflowException e) {
+      RunbookException failure = TemporalFailures.ofServer(e, id);
+      if (failure.error() == RunbookError.RUN_UNKNOWN) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package dev.tasuki.starter.drill;
+
+import dev.tasuki.definition.Step;
+import dev.tasuki.incident.drill.DrillProgress;
+import dev.tasuki.incident.drill.DrillProgress.Ending;
+import dev.tasuki.incident.drill.DrillProgress.Why;
+import dev.tasuki.incident.drill.DrillRecord;
+import dev.tasuki.incident.drill.DrillScenario;
+import dev.tasuki.incident.drill.DrillScore;
+import dev.tasuki.incident.drill.Inject;
+import dev.tasuki.record.Signed;
+import dev.tasuki.starter.background.StarterTasks;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.WorkflowInit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Plays a timeline, and puts everything back however it ends. */
+public final class DrillsOfTarget implements DrillWorkflow {
+  private static final int KEPT = 20;
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
+
+  private final Steps steps =
+      Workflow.newActivityStub(Steps.class, StarterTasks.retried(Duration.ofSeconds(10)).build());
+  private final List<DrillProgress> earlier;
+  private Optional<Playing> current = Optional.empty();
+
+  @WorkflowInit
+  public DrillsOfTarget(Played before) {
+    earlier = new ArrayList<>(before.drills());
+  }
+
+  @Override
+  public void run(Played before) {
+    do {
+      Workflow.await(() -> current.isPresent());
+      Playing playing = current.orElseThrow();
+      if (steps.admit(playing.drill)) {
+        playing.play();
+        playing.putBack();
+        earlier.addFirst(playing.progress(true));
+      }
+      current = Optional.empty();
+    } while (!Workflow.getInfo().isContinueAsNewSuggested());
+    Workflow.continueAsNew(drills());
+  }
+
+  @Override
+  public void play(Signed<DrillRecord> drill) {
+    if (current.isEmpty() && earlier.stream().noneMatch(it -> it.id().equals(drill.body().id()))) {
+      current = Optional.of(new Playing(drill));
+    }
+  }
+
+  @Override
+  public void abort(String word, String by) {
+    current
+        .filter(_ -> abortedBy(word))
+        .ifPresent(playing -> playing.end(Optional.of(new Ending(Why.ABORTED, by))));
+  }
+
+  @Override
+  public boolean abortedBy(String word) {
+    return current.filter(playing -> playing.scenario.abortedBy(word)).isPresent();
+  }
+
+  @Override
+  public Played drills() {
+    return new Played(
+        Stream.concat(current.stream().map(it -> it.progress(false)), earlier.stream())
+            .limit(KEPT)
+            .toList());
+  }
+
+  private static Instant now() {
+    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
+  }
+
+  /** One drill, from its signal until everything is put back. */
+  private final class Playing {
+    private final Signed<DrillRecord> drill;
+    private final DrillScenario scenario;
+    private final Instant started = now();
+    private final TreeMap<Integer, String> faults = new TreeMap<>();
+    private final List<String> restoring = new ArrayList<>();
+    private final List<String> left = new ArrayList<>();
+    private int played;
+    private String incident = "";
+    private Optional<Ending> ending = Optional.empty();
+    private Optional<DrillScore> score = Optional.empty();
+
+    Playing(Signed<DrillRecord> drill) {
+      this.drill = drill;
+      this.scenario = drill.body().scenario();
+    }
+
+    /** The end of its time comes first, so that nothing is broken late after an outage. */
+    void play() {
+      while (ending.isEmpty()) {
+        Duration gone = Duration.between(started, now());
+        Duration next =
+            played < scenario.injects().size()
+                ? scenario.injects().get(played).at()
+                : scenario.duration();
+        if (gone.compareTo(scenario.duration()) >= 0) {
+          end(Optional.of(new Ending(Why.TIME_UP, "")));
+        } else if (gone.compareTo(next) >= 0) {
+          inject();
+        } else if (!Workflow.await(
+            Collections.min(List.of(next.minus(gone), LOOK_EVERY)), () -> ending.isPresent())) {
+          end(steps.look(step(played)).ending());
+        }
+      }
+    }
+
+    private void inject() {
+      Done done = steps.inject(step(played));
+      if (done.ending().isPresent()) {
+        end(done.ending());
+        return;
+      }
+      if (scenario.injects().get(played) instanceof Inject.Fault) {
+        faults.put(played, done.made());
+      } else if (incident.isEmpty()) {
+        incident = done.made();
+      }
+      played++;
+    }
+
+    /** The first reason stands. */
+    void end(Optional<Ending> why) {
+      ending = ending.or(() -> why);
+    }
+
+    /** The last change first: those of the people who practised, then the faults. */
+    void putBack() {
+      if (!incident.isEmpty()) {
+        score = steps.score(step(played)).score();
+        left.addAll(steps.stop(step(played), progress(false)).left());
+      }
+      faults.descendingMap().forEach((index, run) -> left.addAll(putBack(index, run)));
+    }
+
+    private List<String> putBack(int index, String run) {
+      List<String> standing = steps.undo(step(index), run).left();
+      if (!(scenario.injects().get(index) instanceof Inject.Fault fault)
+          || fault.restore().isEmpty()) {
+        return standing;
+      }
+      Done restore = steps.restore(step(index));
+      List<String> failed = restore.left();
+      if (failed.isEmpty()) {
+        restoring.add(restore.made());
+        failed = steps.restored(step(index), restore.made()).left();
+      }
+      return failed.isEmpty() ? failed : Stream.concat(standing.stream(), failed.stream()).toList();
+    }
+
+    private Step step(int inject) {
+      return new Step(drill, inject, incident);
+    }
+
+    DrillProgress progress(boolean over) {
+      return new DrillProgress(
+          drill.body().id(),
+          scenario.id(),
+          scenario.objective(),
+          scenario.target(),
+          drill.body().organiser().name(),
+          started,
+          started.plus(scenario.duration()),
+          played,
+          scenario.injects().size(),
+          incident,
+          Stream.concat(faults.values().stream(), restoring.stream()).toList(),
+          ending,
+          score,
+          left,
+          over);
+    }
+  }
+}
