@@ -120,7 +120,7 @@ class TwoLanguagesTest {
   void bothReadmesHaveTheSameLinksCommandsAndNumberOfItems() throws IOException {
     String english =
         Files.readString(MODULES.resolve("README.md")).replace("README.ja.md", "README.md");
-    String japanese = Files.readString(MODULES.resolve("README.ja.md"));
+    String japanese = Files.readString(MODULES.resolve("README.ja.md")).replace(".ja.md", ".md");
     for (String what : List.of("]\\([^)]+", "(?m)^\\./tasuki \\w+", "(?m)^(#+|-|\\|) ")) {
       assertThat(found(what, japanese)).as(what).isNotEmpty().isEqualTo(found(what, english));
     }
