@@ -21,24 +21,24 @@ assert-1.message: trail か recorder を指定してください。証跡は aws
 uncompared.message: >-
   証跡の配信先は ${steps.audit.bucket} ですが、自組織のバケットかどうかは Tasuki では判断できません。
   違う場合は bucket を指定して再実行してください。
-  記録上の直近の変更: ${vars.actor}。
-finish-1.message: '記録は正常です。記録上の直近の変更: ${vars.actor}。'
+  記録上の直近の変更: ${vars.actor.ja}。
+finish-1.message: '記録は正常です。記録上の直近の変更: ${vars.actor.ja}。'
 finish-2.message: >-
-  検出: ${vars.faults} ${steps.audit.deliveryError}、直近の変更: ${vars.actor}。
+  検出: ${steps.audit.inWords.ja}。直近の変更: ${vars.actor.ja}。
   証跡が削除された場合は bucket を指定して再実行してください。
   配信に失敗する場合はバケットとキーのポリシーを確認してください。
   レコーダーと配信チャネルは手動で再作成してください。
 finding.message: >-
-  ${params.trail} ${params.recorder} の記録に次の異常があります: ${vars.faults}。
+  ${listed(params.trail, params.recorder)} の記録に次の異常があります: ${steps.audit.inWords.ja}。
   実行すると ${vars.since} 以降の API 呼び出しを保全し、記録を再開します。
-  配信先バケット（${steps.audit.bucket}）が自組織のものかと、直近の変更を確認してください: ${vars.actor}。
+  ${vars.bucket == "" ? "" : "配信先バケット " + vars.bucket + " が自組織のものかと、"}直近の変更を確認してください: ${vars.actor.ja}。
 gap.evidence: 欠落期間中のこのリージョンでの変更
 restore.title: 記録を再開
 restore.gate: >-
-  ${params.trail} ${params.recorder} の ${vars.faults} を修復しますか？
-  配信先バケット（${vars.bucket}）が自組織のものか確認してください。
+  ${[params.trail, params.recorder].join(" ").trim()} の ${steps.audit.inWords.ja} を修復しますか？
+  配信先バケット（${listed(vars.bucket, "なし")}）が自組織のものか確認してください。
   削除された証跡を再作成しても、KMS キー・データイベント・プレフィックスは戻りません。
-  記録上の直近の変更: ${vars.actor}。
+  記録上の直近の変更: ${vars.actor.ja}。
 select.title: 既存の設定に管理イベントの記録を追加
 select.undo: 記録の範囲は狭めません。
 record.title: レコーダーを開始
@@ -46,6 +46,6 @@ record.undo: 再開した記録は止めません。
 finish-3.message: >-
   記録を再開しました。
   欠落期間は ${vars.since} から ${vars.restored} として扱ってください。
-  保全した変更: ${steps.gap.count.orValue("?")} 件。
+  保全した変更の件数: ${steps.gap.count.orValue("なし（CloudTrail を参照できません）")}。
   他のリージョンの分は 90 日以内にエクスポートしてください。
-  配信先バケット: ${vars.bucket}。
+  配信先バケット: ${listed(vars.bucket, "なし")}。

@@ -15,7 +15,7 @@ cases:
   - name: diagnose says since when, and changes nothing
     mode: diagnose
     expect: { outcome: done, ran: [], asked: [],
-              message: "trail-stopped. It would save the calls since 2026-01-05T08:40" }
+              message: "the trail is stopped. It would save the calls since 2026-01-05T08:40" }
   - name: a stopped trail is started, and people hear who stopped it
     params: { pager: security }
     people: [ { at: restore, by: hanako, approve: true } ]
@@ -30,7 +30,7 @@ cases:
       inputs: { repair/create: { params: { name: main, s3BucketName: logs } } }
   - name: its bucket is not guessed
     answers: { settings: { error: not-found } }
-    expect: { outcome: handed-over, ran: [], message: trail-deleted }
+    expect: { outcome: handed-over, ran: [], message: the trail is deleted }
   - name: a trail that was redirected and narrowed is corrected, and keeps its data events
     params: { bucket: logs }
     answers:

@@ -58,8 +58,8 @@ preflight:
 decide:
   - set:
       faults: steps.audit.faults.join(", ")
-      bucket: 'params.bucket != "" ? params.bucket : steps.audit.bucket'
-      actor: params.actor.orValue(steps.changes.latest)
+      bucket: listed(params.bucket, steps.audit.bucket)
+      actor: 'params.actor.optMap(who, {"en": who, "ja": who}).orValue(steps.changes.inWords)'
       since: params.since.orValue(sort(steps.audit.stops)[?0].orValue(run.started - duration("24h")))
   - id: uncompared                        # no alert says which bucket is the right one
     when: vars.faults == "" && params.trail != "" && params.bucket == ""
@@ -67,24 +67,24 @@ decide:
       outcome: handed-over
       message: >-
         The trail delivers to ${steps.audit.bucket}, and Tasuki cannot tell whether that bucket is yours. If it is not,
-        start again with "bucket". Last recorded change: ${vars.actor}.
+        start again with "bucket". Last recorded change: ${vars.actor.en}.
   - when: vars.faults == ""
-    finish: { outcome: no-action, message: "Recording works. Last recorded change: ${vars.actor}." }
+    finish: { outcome: no-action, message: "Recording works. Last recorded change: ${vars.actor.en}." }
   - when: >-
       steps.audit.faults.exists(f, f in ["trail-unreadable", "recorder-deleted", "channel-deleted"])
       || vars.faults == "delivery-fails" || ("trail-deleted" in steps.audit.faults && params.bucket == "")
     finish:
       outcome: handed-over
       message: >-
-        Found: ${vars.faults} ${steps.audit.deliveryError}; last change: ${vars.actor}. For a deleted trail, start again
+        Found: ${steps.audit.inWords.en}. Last change: ${vars.actor.en}. For a deleted trail, start again
         with "bucket". If delivery fails, look at the policies of bucket and key. Recreate a recorder or channel by hand.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        The recording of ${params.trail} ${params.recorder} has these faults: ${vars.faults}. It would save the calls since
-        ${vars.since} and mend them. Look at whether the bucket (${steps.audit.bucket}) is yours, and at the last change: ${vars.actor}.
+        ${listed(params.trail, params.recorder)}: ${steps.audit.inWords.en}. It would save the calls since ${vars.since} and mend that.
+        Look ${vars.bucket == "" ? "" : "at whether the bucket " + vars.bucket + " is yours, and "}at the last change: ${vars.actor.en}.
 
 protect:
   - id: gap                               # the event history needs no trail, but has no data events
@@ -105,8 +105,8 @@ act:
   - id: restore
     title: Restore recording
     gate: >-
-      Mend ${vars.faults} of ${params.trail} ${params.recorder}? Check that the bucket (${vars.bucket}) is yours.
-      A deleted trail comes back without its KMS key, data events and prefix. Last recorded change: ${vars.actor}.
+      ${[params.trail, params.recorder].join(" ").trim()}: ${steps.audit.inWords.en}. Mend that? Check that the bucket (${listed(vars.bucket, "none")}) is yours.
+      A deleted trail comes back without its KMS key, data events and prefix. Last recorded change: ${vars.actor.en}.
     lock: audit-recording
     steps:
       - id: repair
@@ -131,9 +131,9 @@ act:
   - id: tell
     run: say-and-page
     with:
-      text: "Auditing in ${target.name} was interrupted. Last recorded change: ${vars.actor}.
+      text: "Auditing in ${target.name} was interrupted. Last recorded change: ${vars.actor.en}.
         Unless it was agreed, run compromised-identity-contain."
-      ja: ${target.name} の監査記録が中断されました。記録上の直近の変更は ${vars.actor} です。予定外なら compromised-identity-contain を実行してください。
+      ja: ${target.name} の監査記録が中断されました。記録上の直近の変更：${vars.actor.ja}。予定外なら compromised-identity-contain を実行してください。
       pager: ${params.pager}
 
 verify:
@@ -145,4 +145,4 @@ verify:
       outcome: done
       message: >-
         Recording works again. Take ${vars.since} to ${vars.restored} as the gap. Changes saved from it:
-        ${steps.gap.count.orValue("?")}. Export those of other regions within 90 days. Bucket: ${vars.bucket}.
+        ${steps.gap.count.orValue("none, since CloudTrail could not be read")}. Export those of other regions within 90 days. Bucket: ${listed(vars.bucket, "none")}.

@@ -56,7 +56,7 @@ cases:
     expect: { outcome: handed-over, ran: [] }
   - name: of several aliases none is guessed
     answers: { aliases: { aliases: [ { name: live }, { name: beta } ] } }
-    expect: { outcome: refused, ran: [], message: "[live, beta]" }
+    expect: { outcome: refused, ran: [], message: "has live, beta." }
   - name: normal errors are left alone
     answers: { errors: { average: 0.005 } }
     expect: { outcome: no-action, ran: [] }

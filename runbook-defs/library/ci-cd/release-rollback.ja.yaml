@@ -4,7 +4,7 @@ summary: >-
   承認後、1 つ前のリリースに戻します。 Argo CD 管理下では Application
   全体を戻し、自動同期は停止したままにします。 それ以外では Pod テンプレートだけを戻し、ConfigMap
   や Helm の履歴は戻しません。 旧イメージが ECR にない場合や、アノテーション tasuki.dev/schema-version
-  が異なる場合は実行しません。 Git の revert と、Flux、Argo Rollouts、CodePipeline は手作業で対応します。
+  が異なる場合は実行しません。 Git の revert と Flux は手作業で対応します。Argo Rollouts には argo-rollout-abort、CodePipeline には pipeline-stage-rollback を使います。
 symptoms.1: デプロイ後にエラーが増えた
 symptoms.2: ロールアウトが進まない
 symptoms.3: リリースの不具合
@@ -24,17 +24,17 @@ proof.title: ログ、マニフェスト、イベントを保全
 well.message: ${vars.name} のロールアウトは完了しました。
 elsewhere.message: >-
   ${vars.name} を切り戻しても ${steps.app.managedBy.tool} ${steps.app.managedBy.name} が元に戻します。管理元で
-  ${vars.at} のリリースを取り消してください: ${vars.release.differences.join("; ")}
+  ${vars.at} のリリースを取り消してください: ${listed(vars.release.differences.join("; "), "Pod テンプレートの差分なし")}
 known.message: >-
   ${vars.name}
   の戻し先を決められません。リビジョンが残っていないか、直前の変更が切り戻しか同期の失敗です。
   Argo CD 管理下では argoId、それ以外では toRevision で指定してください。
 old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
 finding.message: >-
-  ${vars.name} のリリース ${vars.from} は ${vars.at} にデプロイされました。異常な Pod は ${steps.app.failing}
-  個（${steps.app.fault.status}）、利用可能は ${steps.app.desired} 個中 ${steps.app.available} 個です。実行すると
+  ${vars.name} のリリース ${vars.from} は ${vars.at} にデプロイされました。異常な Pod は
+  ${steps.app.failing == 0 ? "なく" : string(steps.app.failing) + " 個（" + steps.app.fault.status + "）"}、利用可能は ${steps.app.desired} 個中 ${steps.app.available} 個です。実行すると
   ${vars.to} に切り戻します。データ移行の有無と変更点を確認してください:
-  ${vars.release.differences.join("; ")}
+  ${listed(vars.release.differences.join("; "), "Pod テンプレートの差分なし")}
 back.gate: ${vars.name} をリビジョン ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻しますか？
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 rolledBack.message: >-

@@ -6,7 +6,7 @@ summary: >-
   Brings back the release before, once a person agrees. Under Argo CD the whole Application goes back,
   and its auto-sync stays paused. Otherwise only the pod template goes back, not ConfigMaps or Helm's
   record. It refuses if the old image is gone from ECR, or if the templates differ in the annotation
-  tasuki.dev/schema-version. The revert in Git, Flux, Argo Rollouts and CodePipeline are left to a person.
+  tasuki.dev/schema-version. A person reverts in Git and under Flux. See also argo-rollout-abort and pipeline-stage-rollback.
 symptoms: [errors since the last deployment, rollout is stuck, bad release, Argo CD application is degraded]
 target: cluster
 max-duration: 45m
@@ -82,7 +82,7 @@ decide:
       outcome: handed-over
       message: >-
         ${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.
-        Revert the release of ${vars.at} there: ${vars.release.differences.join("; ")}
+        Revert the release of ${vars.at} there: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}
   - id: known
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
@@ -104,9 +104,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. Failing pods: ${steps.app.failing}
-        (${steps.app.fault.status}); available: ${steps.app.available} of ${steps.app.desired}. It would roll back to ${vars.to}.
-        Look at whether it migrated data, and at what changed: ${vars.release.differences.join("; ")}
+        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${steps.app.desired} pods are available, and
+        ${steps.app.failing == 0 ? "none fails" : string(steps.app.failing) + " fail (" + steps.app.fault.status + ")"}. It would roll back to ${vars.to}.
+        Look at whether it migrated data, and at what changed: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}
 
 act:
   - lock: workload/${params.namespace}/${vars.name}

@@ -10,6 +10,7 @@ given:
     api/readyz: { reachable: false }
     api/cluster:
       cluster:
+        arn: arn:aws:eks:ap-northeast-1:111122223333:cluster/shop
         status: ACTIVE
         encryptionConfig: [ { provider: { keyArn: the-key } } ]
         resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] }
@@ -17,18 +18,21 @@ given:
     before: {}
     eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] } } }
     admit: { update: { id: u1 } }
-    admitted/update: { update: { status: Successful } }
+    endpoint/admitted/update: { update: { status: Successful } }
     existing: { error: not-found }
     granted: { associatedAccessPolicies: [ {} ] }
+    managed: {}
+    shift: { zonalShiftId: shift-1 }
+    applied: { zonalShifts: [ { zonalShiftId: shift-1, appliedStatus: APPLIED } ] }
     ready: { ok: true }
 cases:
   - name: diagnose works without the API and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "/readyz: unreachable" }
+    expect: { outcome: done, ran: [], asked: [], message: "shop does not answer; EKS calls the cluster active. Issues that AWS reports: none." }
   - name: diagnose finds a disabled key while the API still answers
     mode: diagnose
     answers: { api/readyz: { ok: true }, api/key: { keyMetadata: { keyState: Disabled } } }
-    expect: { outcome: done, ran: [], message: the-key is Disabled }
+    expect: { outcome: done, ran: [], message: the-key is disabled }
   - name: an API that is well is left alone
     answers: { api/readyz: { ok: true } }
     expect: { outcome: no-action, ran: [] }
@@ -45,25 +49,25 @@ cases:
       present:
         { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24, 192.0.2.0/24] } } }
     people:
-      - { at: admit, by: hanako, approve: true }
-      - { at: admit, by: taro, approve: true }
+      - { at: endpoint/admit, by: hanako, approve: true }
+      - { at: endpoint/admit, by: taro, approve: true }
       - { at: ready, by: taro, choose: undo, reason: no help }
     expect:
-      undone: [admit]
+      undone: [endpoint/admit]
       inputs:
-        admit: { params: { resourcesVpcConfig: { publicAccessCidrs: [192.0.2.0/24, 198.51.100.0/24] } } }
-        admit/undo/close: { params: { resourcesVpcConfig: { endpointPublicAccess: true,
+        endpoint/admit: { params: { resourcesVpcConfig: { publicAccessCidrs: [192.0.2.0/24, 198.51.100.0/24] } } }
+        endpoint/admit/undo/close: { params: { resourcesVpcConfig: { endpointPublicAccess: true,
                             publicAccessCidrs: [192.0.2.0/24] } } }
   - name: an endpoint that was off is not opened to everybody
     params: { networks: [198.51.100.0/24] }
     answers:
       api/cluster: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
       eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
-    people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
+    people: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
     expect:
       outcome: done
       inputs:
-        admit: { params: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
+        endpoint/admit: { params: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
   - name: a wide network is refused
     params: { networks: [198.50.0.0/15] }
     expect: { outcome: refused, ran: [] }
@@ -94,15 +98,15 @@ cases:
       eks-api-troubled/api/cluster:
         - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] } } }
         - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
-    people: [ { at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true } ]
+    people: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
     expect: { outcome: no-action, message: well again, ran: [] }
   - name: a network that somebody removed meanwhile is not admitted again
     params: { networks: [198.51.100.0/24] }
     answers: { eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: false } } } }
     people:
-      - { at: admit, by: hanako, approve: true }
-      - { at: admit, by: taro, approve: true }
-      - { at: admit, by: taro, choose: abort, after: 1m, reason: it was changed }
+      - { at: endpoint/admit, by: hanako, approve: true }
+      - { at: endpoint/admit, by: taro, approve: true }
+      - { at: endpoint/admit, by: taro, choose: abort, after: 1m, reason: it was changed }
     expect: { outcome: aborted, ran: [] }
   - name: an undo does not overwrite the networks of somebody else
     params: { networks: [198.51.100.0/24] }
@@ -110,15 +114,15 @@ cases:
       ready: { error: denied }
       present: { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [203.0.113.0/24] } } }
     people:
-      - { at: admit, by: hanako, approve: true }
-      - { at: admit, by: taro, approve: true }
+      - { at: endpoint/admit, by: hanako, approve: true }
+      - { at: endpoint/admit, by: taro, approve: true }
       - { at: ready, by: taro, choose: undo, reason: no help }
-      - { at: admit/undo/untouched, by: taro, choose: abort, leave: true, reason: it was changed }
-    expect: { ran: [admit], undone: [], debts: [admit] }
+      - { at: endpoint/admit/undo/untouched, by: taro, choose: abort, leave: true, reason: it was changed }
+    expect: { ran: [endpoint/admit], undone: [], debts: [endpoint/admit] }
   - name: diagnose names the networks that it would admit
     mode: diagnose
     params: { networks: [192.0.2.0/24, 198.51.100.0/24] }
-    expect: { outcome: done, ran: [], message: "It would add the networks [198.51.100.0/24]" }
+    expect: { outcome: done, ran: [], message: "It would add the networks 198.51.100.0/24." }
   - name: diagnose promises no support case where Tasuki itself is refused
     mode: diagnose
     answers: { api/readyz: { error: denied } }
@@ -129,3 +133,20 @@ cases:
   - name: an issue that AWS reports is diagnosed
     alert: { source: health, name: AWS_EKS_OPERATIONAL_ISSUE, account: "111122223333" }
     expect: { starts: { start: diagnose } }
+  - name: kubelets that are all silent are diagnosed
+    alert: { name: KubeletDown, labels: { cluster: prod-a } }
+    expect: { starts: { target: prod-a, start: diagnose } }
+  - name: diagnose names the zone that it would leave
+    mode: diagnose
+    params: { awayFrom: apne1-az1 }
+    expect: { outcome: done, ran: [], message: out of apne1-az1 for 2 hours }
+  - name: traffic leaves a zone while the API answers, and an undo brings it back
+    params: { awayFrom: apne1-az1, shiftHours: 3 }
+    answers: { api/readyz: { ok: true }, eks-api-troubled/api/readyz: { ok: true }, ready: { error: denied } }
+    people: [ { at: zone/shift, by: hanako, approve: true }, { at: zone/shift, by: taro, approve: true },
+              { at: ready, by: taro, choose: undo, reason: no help } ]
+    expect:
+      undone: [zone/shift]
+      inputs:
+        zone/shift: { params: { awayFrom: apne1-az1, expiresIn: 3h } }
+        zone/shift/undo/cancel: { params: { zonalShiftId: shift-1 } }

@@ -22,22 +22,24 @@ assert-1.message: >-
 finish-2.message: >-
   ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
   ここで停止できるインスタンスはありません（対象外 ${steps.suspects.spared} 台）。
-  [${steps.suspects.groups.join(", ")}] の拡大を抑止するには group を指定してください。
+  group の指定で拡大を抑止できるグループ: ${listed(steps.suspects.groups, "なし")}。
   原因が別アカウントなら、payer を指定してそのアカウントで実行してください。
 finding.message: >-
   ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
-  実行すると [${vars.names}] を停止し（対象外 ${steps.suspects.spared} 台）、[${params.group.orValue("")}] の拡大を抑止します。
-  GuardDuty の重大な検出: ${steps.suspects.threats} 件（? は未確認）。
+  実行時に停止するインスタンス: ${listed(vars.names, "なし")}（対象外 ${steps.suspects.spared} 台）。${params.group.optMap(g, "グループ " + g + " の拡大も抑止します。").orValue("")}
+  GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "が無効か参照できないため、攻撃の可能性は否定できません"}。
   起動した人に必要かどうか確認してください。
 assert-2.message: ${size(vars.ids)} 台が見つかりました。1 回に停止できるのは 20 台までです。only で絞り込んでください。
 contain.title: インスタンスにタグを付けて停止
 contain.gate: >-
   ${vars.day} 以降の超過 ${vars.dollars} USD のため ${size(vars.ids)} 台を停止しますか？
   EBS は残りますが、メモリ・インスタンスストア・Elastic IP 以外のパブリック IP は失われます。
-  GuardDuty の重大な検出: ${steps.suspects.threats} 件（? は無効または参照不可。侵害されていた場合、停止すると証拠が失われます）。
+  GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "は無効か参照できません。侵害されていた場合、停止すると証拠が失われます"}。
   ${vars.names}
 tag.title: インスタンスにこの実行のタグを付与
 stop.title: インスタンスを停止
 finish-3.message: ${vars.today} より後も異常が続いています。${vars.causes} を確認してください。
-finish-4.message: ${vars.today} より後の異常は報告されていません。[${vars.names}] のボリュームは削除するまで課金されます。
+finish-4.message: >-
+  ${vars.today} より後の異常は報告されていません。停止したインスタンス: ${listed(vars.names, "なし")}。
+  停止中のインスタンスのボリュームは、削除するまで課金されます。
 untag.title: この実行のタグを削除

@@ -31,14 +31,14 @@ given:
 cases:
   - name: diagnose names what it would stop, and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "stop [i-test p3.8xlarge], and leave 5 other" }
+    expect: { outcome: done, ran: [], asked: [], message: "stop i-test p3.8xlarge, and leave 5 other" }
   - name: only the forgotten instance is stopped, in the region of the anomaly
     people: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [tag, stop],
               inputs: { stop: { region: eu-west-1, params: { instanceIds: [i-test] } } } }
   - name: naming a production instance does not stop it
     params: { only: [i-prod] }
-    expect: { outcome: handed-over, ran: [], message: "cap one of [web]" }
+    expect: { outcome: handed-over, ran: [], message: "could cap: web." }
   - name: instances under attack are kept as evidence
     answers: { threats: { findingIds: [f1] } }
     expect: { outcome: refused, ran: [], message: destroy evidence }

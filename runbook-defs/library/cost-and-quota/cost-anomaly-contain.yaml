@@ -34,7 +34,7 @@ preflight:
   - set:
       dollars: int(vars.anomaly.impact.totalImpact)
       day: vars.anomaly.anomalyStartDate.substring(0, 10)
-      causes: vars.anomaly.rootCauses.map(c, [c.linkedAccount, c.region, c.service, c.usageType].join(" ")).join("; ")
+      causes: vars.anomaly.rootCauses.map(c, [c.linkedAccount, c.region, c.service, c.usageType].join(" ").trim()).join("; ")
       here: vars.anomaly.rootCauses.filter(c, c.linkedAccount in ["", target.id] && c.usageType.contains("Usage:"))
   - set: { region: 'vars.here.map(c, c.region)[?0].orValue("")' }
   - id: suspects
@@ -56,16 +56,17 @@ decide:
       outcome: handed-over
       message: >-
         ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. No instance can be stopped here
-        (spared: ${steps.suspects.spared}). To cap one of [${steps.suspects.groups.join(", ")}], give "group".
+        (spared: ${steps.suspects.spared}). Groups that "group" could cap: ${listed(steps.suspects.groups, "none")}.
         If the cause is in another account, start there with "payer".
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would stop [${vars.names}], and leave
-        ${steps.suspects.spared} other new instances running. Group to cap: [${params.group.orValue("")}]. Severe findings of
-        GuardDuty on them: ${steps.suspects.threats} (? means that it is off or unreadable).
+        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would
+        ${params.group.optMap(g, "cap the group " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")}, and leave
+        ${steps.suspects.spared} other new instances running. GuardDuty
+        ${steps.suspects.threats == "0" ? "has no severe finding on them" : "is off or unreadable, so an attack is not ruled out"}.
         Look at who started them, and ask whether they are needed.
   - assert: size(vars.ids) <= 20
     message: ${size(vars.ids)} instances were found, and a run stops 20 at most. Choose some with "only".
@@ -81,8 +82,8 @@ act:
     gate: >-
       Stop ${size(vars.ids)} instances, for ${vars.dollars} USD too much since ${vars.day}? EBS volumes stay; memory,
       local disks and addresses that are not elastic are lost.
-      Severe findings of GuardDuty: ${steps.suspects.threats} (? means that it is off or unreadable: if this is an
-      attack, stopping destroys evidence). ${vars.names}
+      GuardDuty ${steps.suspects.threats == "0" ? "has no severe finding on them"
+      : "is off or unreadable. If this is an attack, stopping destroys evidence"}. ${vars.names}
     lock: cost
     steps:
       - id: tag
@@ -118,4 +119,6 @@ verify:
     finish: { outcome: handed-over, message: "The anomaly went on after ${vars.today}. Look at ${vars.causes}." }
   - finish:
       outcome: done
-      message: No anomaly is reported after ${vars.today}. The volumes of [${vars.names}] cost until you delete them.
+      message: >-
+        No anomaly is reported after ${vars.today}. Stopped: ${listed(vars.names, "no instance")}.
+        The volumes of a stopped instance cost until you delete them.

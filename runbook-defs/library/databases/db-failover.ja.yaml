@@ -6,11 +6,12 @@ summary: >-
   接続は通常 1〜2 分切れます。
   フェイルバックはしません。
   グローバルデータベースは別リージョンへ切り替え、書き込みを失うのは allowDataLoss を指定した場合だけです。
-  ElastiCache と MemoryDB は手動で対応します。
+  ElastiCache ではクラスターモードが無効な場合にレプリカを昇格します。
+  MemoryDB は自動でフェイルオーバーするため完了を待ち、訓練の場合だけ手動で開始します。
 symptoms.1: データベースが応答しない
 symptoms.2: ライターがハングしている
 symptoms.3: DB 接続がタイムアウトする
-parameters.database: RDS での識別子
+parameters.database: AWS での識別子
 parameters.kind: 識別子の種類
 parameters.region: 空なら対象のリージョン。global では切り替え先
 parameters.heir: 昇格するリーダー。空なら最適なもの
@@ -22,8 +23,8 @@ parameters.steady: 最後に available を保つべき時間
 parameters.probeSchema: 書き込みを試すデータベース。空なら試さない
 parameters.probeHost: アプリケーションの接続先（プロキシ経由の場合）
 parameters.probeLogin: 書き込み確認用のユーザーとパスワード
-global.title: 承認後にグローバルデータベースを ${params.region} へ切り替えて終了
-despiteKnown.message: despite が [${params.despite.join(", ")}] です。unknown-lag、no-backup、pending-change から指定してください。
+global.title: 承認後にグローバルデータベースを別リージョンへ切り替えて終了
+despiteKnown.message: despite が「${params.despite.join(", ")}」です。unknown-lag、no-backup、pending-change から指定してください。
 events.evidence: 直近 2 時間の RDS イベント
 finish-1.message: ${steps.db.name} はすでに ${steps.db.status} です。5 分後に再確認してください。
 assert-1.message: ${steps.db.name} は ${steps.db.status} です。レプリカでも同じ問題が起きるため、原因を解消してください。
@@ -33,19 +34,18 @@ assert-3.message: >-
   レプリカを追加するか、バックアップ（${steps.db.restorable} まで）から復元してください。
 finding.message: >-
   ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
-  実行すると ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms）へフェイルオーバーします。
-  直近のイベント: ${steps.events.last.orValue("?")}。
+  実行すると ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーします。
+  直近のイベント: ${listed(steps.events.last.orValue("参照できません"), "2 時間以内になし")}。
   AWS の障害情報: ${size(steps.around.awsIssues)} 件。
   負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。
 failover.title: ${steps.db.name} を ${steps.db.heir} へフェイルオーバー
 failover.gate: >-
-  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（遅延 ${steps.db.lagMillis} ms、-1 は不明）へフェイルオーバーしますか？
+  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーしますか？
   すべての接続が切れ、実行中のトランザクションはロールバックされます。
-  許容するリスク: [${params.despite.join(", ")}]。
+  許容するリスク: ${listed(params.despite, "なし")}。
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。
 findingRisky.message: >-
-  ${steps.db.name} は ${steps.db.status} です。このままでは ${steps.db.heir} へフェイルオーバーしません。
-  レプリカの遅延は ${steps.db.lagMillis} ms です（許容値 ${params.maxLagMillis}、-1 は不明）。
-  despite での許容が必要なリスク: [${vars.risks.join(", ")}]。
-  遅延、バックアップ、保留中の変更を確認してください。
+  ${steps.db.name} は ${steps.db.status} です。このままでは ${steps.db.heir}（${steps.db.lagInWords.ja}、許容値 ${params.maxLagMillis} ms）へフェイルオーバーしません。${
+  "no-backup" in vars.risks ? "1 時間以内のバックアップがありません。" : ""}${"pending-change" in vars.risks ? "保留中の変更があります。" : ""}先にこれらを確認してください。${
+  size(vars.risks) > 0 ? "許容する場合は despite=" + vars.risks.join(",") + " を付けて開始してください。" : ""}

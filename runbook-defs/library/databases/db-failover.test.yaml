@@ -33,6 +33,24 @@ given:
       globalClusters:
         - status: available
           globalClusterMembers: [ { dbClusterArn: "arn:aws:rds:us-west-2:1:cluster:west", isWriter: true } ]
+    group:
+      replicationGroups:
+        - status: available
+          automaticFailover: enabled
+          multiAZ: enabled
+          nodeGroups:
+            - nodeGroupMembers:
+                - { cacheClusterId: a, currentRole: primary, preferredAvailabilityZone: one }
+                - { cacheClusterId: b, currentRole: replica, preferredAvailabilityZone: one }
+                - { cacheClusterId: c, currentRole: replica, preferredAvailabilityZone: two }
+    delay: { found: true, value: 0.02 }
+    history: {}
+    isManual: { replicationGroups: [ { status: available, automaticFailover: disabled } ] }
+    isPrimary: { replicationGroups: [ { nodeGroups: [ { nodeGroupMembers: [ { cacheClusterId: c, currentRole: primary } ] } ] } ] }
+    cache/calm: { replicationGroups: [ { status: available } ] }
+    isAutomatic: { replicationGroups: [ { status: available, automaticFailover: enabled } ] }
+    shards: { clusters: [ { shards: [ { name: "0001", nodes: [ { name: m1, status: available }, { name: m2, status: modifying } ] } ] } ] }
+    whole: { clusters: [ { status: available } ] }
 cases:
   - name: diagnose names the best reader and changes nothing
     mode: diagnose
@@ -167,7 +185,7 @@ cases:
         dbClusters:
           - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    expect: { outcome: done, ran: [], message: "would have to accept: [unknown-lag, no-backup]" }
+    expect: { outcome: done, ran: [], message: "no backup of the last hour. Look at that first. To accept it, start with despite=unknown-lag,no-backup." }
   - name: diagnose promises no failover to a reader that is too far behind
     mode: diagnose
     answers: { db/lag: { found: true, value: 5001 } }
@@ -186,3 +204,34 @@ cases:
     alert: { source: cloudwatch, name: busy, account: "111122223333",
              labels: { namespace: AWS/RDS, metric: CPUUtilization, DBClusterIdentifier: orders, Role: READER } }
     expect: { starts: false }
+  - name: diagnose names a replica of ElastiCache in another zone
+    mode: diagnose
+    params: { kind: elasticache }
+    expect: { outcome: done, ran: [], message: "promote c, which is about 20 ms behind" }
+  - name: ElastiCache promotes a replica, and fails over by itself again afterwards
+    params: { kind: elasticache }
+    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true } ]
+    expect:
+      outcome: done
+      ran: [cache/manual, cache/promote]
+      inputs:
+        cache/promote: { params: { primaryClusterId: c } }
+        cache/automatic: { params: { automaticFailoverEnabled: true, multiAZEnabled: true } }
+  - name: a replica of ElastiCache that falls behind is not promoted, and automatic failover comes back
+    params: { kind: elasticache }
+    answers: { db-cache-has-heir/latest/delay: [ { found: true }, { found: true, value: 6 } ] }
+    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
+              { at: cache/promote, by: taro, choose: abort, reason: it lags } ]
+    expect: { outcome: aborted, ran: [cache/manual], finally: [cache/calm, cache/automatic] }
+  - name: diagnose names the nodes of MemoryDB that are ill
+    mode: diagnose
+    params: { kind: memorydb }
+    expect: { outcome: handed-over, ran: [], message: "not available: m2. Shards without a replica: none." }
+  - name: MemoryDB is only waited for
+    params: { kind: memorydb }
+    expect: { outcome: done, ran: [], asked: [] }
+  - name: a drill fails a shard of MemoryDB over
+    params: { kind: memorydb }
+    drill: true
+    people: [ { at: memory/practice, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [memory/practice] }

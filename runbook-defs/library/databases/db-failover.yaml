@@ -5,14 +5,15 @@ owner: "@platform-sre"
 summary: >-
   For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over
   once. All connections break, usually for a minute or two. It never fails back. A global database moves to another
-  region instead, and loses writes only with allowDataLoss. ElastiCache and MemoryDB are left to a person.
+  region instead, and loses writes only with allowDataLoss. In ElastiCache it promotes a replica, unless cluster mode
+  is on. MemoryDB fails over by itself: it waits for that, and starts a failover only in a drill.
 symptoms: [database does not answer, writer hangs, database connections time out]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
-  database: { type: name, description: Its identifier in RDS }
-  kind: { type: string, default: cluster, choices: [cluster, instance, global], description: What it identifies }
+  database: { type: name, description: Its identifier in AWS }
+  kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: What it identifies }
   region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
   heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best }
   maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind }
@@ -49,15 +50,20 @@ triggers:
 
 steps:
   - id: global
-    title: Ask, move the global database to ${params.region}, and end
+    title: Ask, move the global database to another region, and end
     when: params.kind == "global"
     run: db-region-switch
     with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
+  - { id: cache, when: params.kind == "elasticache", run: db-cache-promote,    # asks, and ends the run
+      with: { group: "${params.database}", heir: "${params.heir}", maxLagMillis: "${params.maxLagMillis}",
+              lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" } }
+  - { id: memory, when: params.kind == "memorydb", run: db-memory-await,       # ends the run
+      with: { cluster: "${params.database}", region: "${params.region}" } }
 
   # Look.
   - id: despiteKnown
     assert: params.despite.all(word, word in ["unknown-lag", "no-backup", "pending-change"])
-    message: '"despite" is [${params.despite.join(", ")}], but takes only unknown-lag, no-backup and pending-change.'
+    message: '"despite" is "${params.despite.join(", ")}", but takes only unknown-lag, no-backup and pending-change.'
   - { id: around, run: preflight, with: { service: RDS } }
   - id: db
     run: db-state
@@ -69,7 +75,7 @@ steps:
             params: { sourceIdentifier: "${steps.db.name}", duration: 120,
                       sourceType: '${steps.db.isCluster ? "db-cluster" : "db-instance"}' } }
     evidence: Events of RDS in the last two hours
-    keep: { last: 'max(result.events.map(e, string(e.date) + " " + e.message) + ["-"])' }
+    keep: { last: 'max(result.events.map(e, string(e.date) + " " + e.message) + [""])' }
     on-failure: continue                  # RDS keeps them for 14 days, and the failover is more urgent
 
   # Where a failover does not help.
@@ -91,23 +97,24 @@ steps:
       outcome: done
       message: >-
         ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${steps.db.heir} as things are. That replica is
-        ${steps.db.lagMillis} ms behind (allowed: ${params.maxLagMillis}; -1: unknown). Risks that "despite" would have to
-        accept: [${vars.risks.join(", ")}]. Look at the lag, the backup and pending modifications.
+        ${steps.db.lagInWords.en}; allowed are ${params.maxLagMillis} ms.${"no-backup" in vars.risks ? " There is no backup of the last hour." : ""}${
+        "pending-change" in vars.risks ? " A modification is pending." : ""} Look at that first.${
+        size(vars.risks) > 0 ? " To accept it, start with despite=" + vars.risks.join(",") + "." : ""}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
-        ${steps.db.heir}, which is ${steps.db.lagMillis} ms behind. Last event: ${steps.events.last.orValue("?")}. Open issues
+        ${steps.db.heir}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}. Open issues
         of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.
 
   # Change. If the answer of RDS is lost, a person is asked, so that it never fails over twice.
   - id: failover
     title: Fail ${steps.db.name} over to ${steps.db.heir}
     gate: >-
-      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagMillis} ms behind; -1: unknown)?
-      All connections break, and open transactions are rolled back. Risks accepted: [${params.despite.join(", ")}].
+      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagInWords.en})?
+      All connections break, and open transactions are rolled back. Risks accepted: ${listed(params.despite, "none")}.
     lock: database/${steps.db.name}
     guards:                               # same writer, little lag, a backup, no modification pending
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",

@@ -17,6 +17,9 @@ given:
     back: [{ ok: false }, { ok: true }]
     queue-may-redrive/health: { ok: true }
     queue-may-redrive/tasks: {}
+    task: { results: [{ status: RUNNING, taskHandle: t0, maxNumberOfMessagesPerSecond: 1 }] }
+    halted: { results: [{ status: CANCELLED, approximateNumberOfMessagesMoved: 10 }] }
+    stayAway: { attributes: { ApproximateNumberOfMessages: "110" } }
     moved: { results: [{ status: COMPLETED }] }
     empty: { attributes: { ApproximateNumberOfMessages: "0" } }
 
@@ -37,13 +40,28 @@ cases:
     expect: { outcome: done, message: "It would send them again", ran: [] }
 
   - name: work is buffered and sent later, and a consumer that was off stays off
+    answers: { canary/letters/read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "120", MessageRetentionPeriod: "60" } } }
     people:
       - { at: buffer, by: hanako, approve: true }
+      - { at: canary/sample, by: hanako, approve: true }
+      - { at: canary/sample, by: taro, approve: true }
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
     expect:
       outcome: done
-      ran: [queues.0/retain, queues.1/retain, stop/each.0/switch, start/each.0/switch, redrive/move]
+      ran: [queues.0/retain, queues.1/retain, stop/each.0/switch, start/each.0/switch, canary/trickle, redrive/move]
+      inputs: { canary/halt: { params: { taskHandle: t0 } } }
+
+  - name: the rest is not sent if one message of the trial returns
+    answers:
+      answers: { ok: true }
+      canary/letters/read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "120", MessageRetentionPeriod: "60" } }
+      stayAway: { attributes: { ApproximateNumberOfMessages: "111" } }
+    people:
+      - { at: canary/sample, by: hanako, approve: true }
+      - { at: canary/sample, by: taro, approve: true }
+      - { at: canary/stayAway, by: taro, choose: abort, reason: they fail again }
+    expect: { outcome: aborted, ran: [canary/trickle] }
 
   - name: an undo stops the move and leaves the consumers running
     answers:

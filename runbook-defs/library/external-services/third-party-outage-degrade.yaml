@@ -5,8 +5,8 @@ owner: "@platform-sre"
 summary: >-
   For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14 days, stops the
   consumers, waits for the partner, and starts them again. If 48 hours pass, they stay off and the run waits for a person.
-  A second question sends the dead letters back at a limited rate. The longer retention stays. Messages still expire
-  after 14 days. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
+  Asking each time, it sends ten dead letters back as a trial, then the rest at a limited rate. The longer retention stays.
+  Messages still expire after 14 days. Feature flags, a second provider, other consumers and contacting the partner are left to a person.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
 lock: queue/${params.deadLetters}
@@ -129,8 +129,11 @@ act:
         title: Start the consumers again
         run: queue-consumers-switch
         with: { mappings: "${steps.consumers.running}", enabled: true }
+  - id: canary
+    run: queue-canary                     # asks, if there are more than 20
+    with: { name: "${params.deadLetters}", url: "${steps.partner.url}", steady: "${params.steady}" }
   - id: redrive
-    run: queue-redrive                    # asks the second question
+    run: queue-redrive                    # asks again
     with: { name: "${params.deadLetters}", url: "${steps.partner.url}", rate: "${params.rate}", steady: "${params.steady}" }
   - id: drained
     finish:

@@ -7,7 +7,7 @@ summary: >-
   復元済みのセキュリティグループのルールは、人が指示した場合にだけ取り消します。
   その他の追加ルールは残します。
   between を指定すると、最後に承認なしで Reachability Analyzer（有料）を実行します。
-  NetworkPolicy と原因リソースの特定は手動で対応します。
+  原因リソースは人が特定します。NetworkPolicy には network-policy-restore を使います。
 symptoms.1: 変更後に接続がタイムアウトする
 symptoms.2: セキュリティグループのルールが消えた
 symptoms.3: ルートがない
@@ -24,18 +24,18 @@ assert-2.message: between には送信元と宛先の両方を指定してくだ
 assert-3.message: >-
   AWS Config を参照できないか、${params.goodAt} 時点の ${params.resource} の記録がありません。
   CloudTrail を基に手動で復元してください。
-  直近の変更: ${steps.changes.latest}。
+  直近の変更: ${steps.changes.inWords.ja}。
 finish-1.message: >-
   ${params.resource} で ${params.goodAt} 以降に失われたルールはありません。
-  追加されたルール [${steps.drift.added.join(", ")}]、経路の反対側、ゲートウェイ、NetworkPolicy を確認してください。
+  追加されたルール: ${steps.drift.addedInWords.ja}。経路の反対側、ゲートウェイ、NetworkPolicy（network-policy-restore）を確認してください。
 assert-4.message: >-
-  ${params.resource} では [${vars.rules.join(", ")}] が失われています。
-  インターネットに開放できるのは 80 と 443 だけのため、[${vars.wideOpen.join(", ")}] は復元しません。
+  ${params.resource} で失われたルール: ${steps.drift.lostInWords.ja}。
+  インターネットに開放できるのは 80 と 443 だけのため、「${vars.wideOpen.join(", ")}」は復元しません。
   only で他のルールを選んでください。
 finding.message: >-
-  ${params.goodAt} 以降、${params.resource} では [${steps.drift.lost.join(", ")}] が失われ、[${steps.drift.added.join(", ")}] が追加されました。
+  ${params.goodAt} 以降に ${params.resource} で失われたルール: ${steps.drift.lostInWords.ja}。追加されたルール: ${steps.drift.addedInWords.ja}。
   実行すると失われたルールを復元し、追加された拒否ルールを削除します。
-  意図した変更かどうか確認してください: ${steps.changes.latest}。
+  意図した変更かどうか確認してください。直近の変更: ${steps.changes.inWords.ja}。
 assert-5.message: ${size(vars.rules)} 件の差分があります。1 回に復元できるのは 10 件までです。only で絞り込んでください。
 record.evidence: ${params.resource} の変更者と変更内容
 restored.message: ${params.resource} に差分が残っています。設定を戻す自動処理がないか確認してください。

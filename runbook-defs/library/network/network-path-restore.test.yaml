@@ -20,7 +20,7 @@ given:
 cases:
   - name: diagnose names the lost rules and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "lost [in tcp 5432 5432 sg-app, out -1 0 0 0.0.0.0/0]" }
+    expect: { outcome: done, ran: [], asked: [], message: "lost TCP 5432 from sg-app, all traffic to 0.0.0.0/0." }
   - name: the rules of a group come back, and the path is tried
     params: { host: db.example, port: 5432 }
     answers: { connects: { ok: true } }
@@ -114,7 +114,7 @@ cases:
           - configuration: >-
               {"ipPermissions": [{"ipProtocol": "tcp", "fromPort": 22, "toPort": 22, "ipv6Ranges": [{"cidrIpv6": "::/0"}]},
               {"ipProtocol": "tcp", "fromPort": 443, "toPort": 443, "ipv4Ranges": [{"cidrIp": "0.0.0.0/0"}]}]}
-    expect: { outcome: refused, ran: [], message: "so not [in tcp 22 22 ::/0]" }
+    expect: { outcome: refused, ran: [], message: 'so not "in tcp 22 22 ::/0"' }
   - name: without a record nothing is guessed
     answers: { past: { error: invalid } }
     expect: { outcome: refused, ran: [], message: "AWS Config cannot be read, or has no record of sg-0123abcd" }

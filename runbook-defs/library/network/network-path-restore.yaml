@@ -6,7 +6,7 @@ summary: >-
   Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Asking for each
   rule, it puts back what is missing, then removes new denials of an ACL. Other new rules stay. A no undoes the earlier
   rules too; those of a security group only on a person's order. With "between" it ends with a paid run of Reachability
-  Analyzer, without asking. NetworkPolicies, and finding the resource that blocks a path, are left to a person.
+  Analyzer, without asking. A person finds the resource that blocks a path. For NetworkPolicies use network-policy-restore.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
 target: account
 max-duration: 45m                         # waits, holds and waiting for people do not count
@@ -55,7 +55,7 @@ decide:
   - assert: steps.drift.recorded
     message: >-
       AWS Config cannot be read, or has no record of ${params.resource} at ${params.goodAt}.
-      Restore it by hand from CloudTrail; its last change: ${steps.changes.latest}.
+      Restore it by hand from CloudTrail; its last change: ${steps.changes.inWords.en}.
   - set:
       rules: steps.drift.lost + steps.drift.denials    # adding comes before removing
       wideOpen: >-                        # an ACL has no state, and needs such entries for answers
@@ -65,20 +65,20 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        ${params.resource} has lost no rule since ${params.goodAt}. Look at its new ones [${steps.drift.added.join(", ")}],
-        at the other end of the path, at gateways and at NetworkPolicies.
+        ${params.resource} has lost no rule since ${params.goodAt}. New rules: ${steps.drift.addedInWords.en}.
+        Look at the other end of the path, at gateways and at NetworkPolicies (network-policy-restore).
   - assert: size(vars.wideOpen) == 0
     message: >-
-      ${params.resource} has lost [${vars.rules.join(", ")}]. Tasuki opens only ports 80 and 443 to the internet,
-      so not [${vars.wideOpen.join(", ")}]. Choose other rules with "only".
+      ${params.resource} has lost ${steps.drift.lostInWords.en}. Tasuki opens only ports 80 and 443 to the internet,
+      so not "${vars.wideOpen.join(", ")}". Choose other rules with "only".
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Since ${params.goodAt}, ${params.resource} has lost [${steps.drift.lost.join(", ")}] and gained
-        [${steps.drift.added.join(", ")}]. It would put back what is lost and remove new denials.
-        Look at whether the change was meant: ${steps.changes.latest}.
+        Since ${params.goodAt}, ${params.resource} has lost ${steps.drift.lostInWords.en}.
+        New rules: ${steps.drift.addedInWords.en}. It would put back what is lost and remove new denials.
+        Look at whether that was meant. Last change: ${steps.changes.inWords.en}.
   - assert: size(vars.rules) <= 10
     message: ${size(vars.rules)} rules differ, and a run restores ten at most. Choose some with "only".
 
@@ -102,18 +102,18 @@ act:
       - id: permission
         when: params.resource.startsWith("sg-")
         run: security-rule-restore
-        with: { group: "${params.resource}", rule: "${rule}", change: "${steps.changes.latest}",
+        with: { group: "${params.resource}", rule: "${rule}", change: "${steps.changes.inWords.en}",
                 region: "${params.region}" }
       - id: entry
         when: params.resource.startsWith("acl-")
         run: acl-entry-restore
         with: { acl: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
-                change: "${steps.changes.latest}", region: "${params.region}" }
+                change: "${steps.changes.inWords.en}", region: "${params.region}" }
       - id: route
         when: params.resource.startsWith("rtb-")
         run: route-restore
         with: { table: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
-                change: "${steps.changes.latest}", region: "${params.region}" }
+                change: "${steps.changes.inWords.en}", region: "${params.region}" }
 
 verify:
   - wait: 5s                              # EC2 shows a change a moment late

@@ -20,9 +20,9 @@ recovers.title: ${params.node} が自然に復旧するか確認
 finish-1.message: ${params.node} は Ready に戻りました。
 survey.title: ノードを調査
 finding.message: >-
-  ${params.node}（${steps.survey.provisioner}）は ${steps.recovers.readySince} から Ready ではありません:
-  ${steps.survey.conditions}。実行すると ${steps.survey.pods} 個の Pod を退避し、ノードを交換します。今回は何も変更していません。ドレインを妨げるかデータを失う可能性のある
-  Pod: ${steps.survey.obstacles}。kubelet のログはマシンとともに失われるため、先に確認してください。
+  ${params.node}（${steps.survey.kindInWords.ja}）は ${steps.recovers.readySince} から Ready ではありません:
+  ${steps.survey.conditionsInWords.ja}。実行すると ${steps.survey.pods} 個の Pod を退避し、ノードを交換します。今回は何も変更していません。ドレインを妨げるかデータを失う可能性のある
+  Pod: ${steps.survey.obstaclesInWords.ja}。kubelet のログはマシンとともに失われるため、先に確認してください。
 record.title: ノードの状態を記録
 record.evidence: 交換前のノード
 other.title: Karpenter、Auto Mode、Fargate、ハイブリッドのノードを交換

@@ -42,7 +42,7 @@ cases:
     people: []
     expect:
       outcome: done
-      message: Ready=Unknown. It would evict 2 pods
+      message: its kubelet has stopped reporting. It would evict 2 pods
       ran: []
       asked: []
       reads: [fleet, recovers, survey/object, survey/plan]
@@ -269,3 +269,7 @@ cases:
   - name: the alert of kube-prometheus starts it
     alert: { name: KubeNodeUnreachable, labels: { cluster: prod-a, node: n1 } }
     expect: { starts: { target: prod-a, start: execute, params: { node: n1 } } }
+
+  - name: a kubelet that does not answer proposes it
+    alert: { name: KubeletDown, labels: { cluster: prod-a, node: n1 } }
+    expect: { starts: { start: propose, params: { node: n1 } } }

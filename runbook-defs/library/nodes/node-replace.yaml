@@ -26,6 +26,11 @@ triggers:
       patience: ${alert.?annotations.?tasuki_patience}
       steady: ${alert.?annotations.?tasuki_steady}
     start: execute                        # starts by itself if the integration allows it; gates still ask
+  - source: alertmanager                  # a KubeletDown that names no node goes to eks-api-unreachable
+    when: alert.name in ["KubeletDown", "KubeletInstanceUnreachable"] && alert.labels.node != ""
+    target: ${alert.labels.cluster}
+    with: { node: "${alert.labels.node}" }
+    start: propose
 
 preflight:
   - id: fleet
@@ -54,9 +59,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.node} (${steps.survey.provisioner}) has not been Ready since ${steps.recovers.readySince}:
-        ${steps.survey.conditions}. It would evict ${steps.survey.pods} pods and replace the node; nothing was changed.
-        Pods that may block the drain or lose data: ${steps.survey.obstacles}.
+        ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:
+        ${steps.survey.conditionsInWords.en}. It would evict ${steps.survey.pods} pods and replace the node; nothing was changed.
+        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}.
         Look at the kubelet's log, which goes with the machine.
 
 protect:

@@ -1,10 +1,11 @@
 texts: ja
 title: まだ動いているノードの撤去
-summary: 状態が不安定なノード、ディスクが埋まったノード、AWS のリタイア予定のノードが対象です。承認が得られたらドレインし、インスタンスを終了します。セルフマネージドのグループに空きがあれば、先に新しいノードを起動します。
+summary: 状態が不安定なノード、ディスクが埋まったノード、AWS によるリタイアやスポットの中断が予定されたノードが対象です。承認が得られたらドレインし、インスタンスを終了します。セルフマネージドのグループに空きがあれば、先に新しいノードを起動します。
 symptoms.1: ノードの状態が不安定
 symptoms.2: kubelet が遅い
 symptoms.3: ノードのディスクが満杯
 symptoms.4: インスタンスのリタイアが予定されている
+symptoms.5: スポットインスタンスの中断
 parameters.node: ノードの名前またはインスタンス ID
 parameters.surge: 可能なら、ドレインの前に新しいノードを起動する
 parameters.steady: 新しいノードが Ready を保つべき時間
@@ -13,9 +14,9 @@ stranger.message: ${params.node} は ${target.name} のノードではありま�
 survey.title: ノードを調査
 group.title: Auto Scaling グループにもう 1 台の空きがあるか確認
 finding.message: >-
-  ${vars.node}（${steps.survey.provisioner}）の状態は ${steps.survey.conditions} です。実行すると、先に新しいノードを
-  ${size(vars.roomy)} 台起動し、${steps.survey.pods} 個の Pod を退避してノードを撤去します。ドレインを妨げるかデータを失う可能性のある
-  Pod: ${steps.survey.obstacles}。ノードのイベントを確認してください。
+  ${vars.node}（${steps.survey.kindInWords.ja}）の状態: ${steps.survey.conditionsInWords.ja}。
+  実行すると、${size(vars.roomy) > 0 ? "先に新しいノードを起動し、" : ""}${steps.survey.pods} 個の Pod を退避してノードを撤去します。
+  ドレインを妨げるかデータを失う可能性のある Pod: ${steps.survey.obstaclesInWords.ja}。ノードのイベントを確認してください。
 events.title: ノードのイベントを保全
 events.evidence: ノードのイベント
 retire.title: Auto Scaling グループのノードを撤去

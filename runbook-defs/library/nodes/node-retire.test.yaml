@@ -23,7 +23,7 @@ cases:
   - name: diagnose says what the node reports and changes nothing
     mode: diagnose
     people: []
-    expect: { outcome: done, message: n1 (auto-scaling-group) reports DiskPressure=True, ran: [], asked: [] }
+    expect: { outcome: done, message: "n1 (in an Auto Scaling group): it is short of disk space", ran: [], asked: [] }
   - name: the new node comes first, and the group ends at its old size
     expect:
       outcome: done
@@ -86,3 +86,6 @@ cases:
   - name: a node that flaps proposes it
     alert: { name: KubeNodeReadinessFlapping, labels: { cluster: prod-a, node: n1 } }
     expect: { starts: { start: propose, params: { node: n1 } } }
+  - name: a Spot interruption proposes a drain at once
+    alert: { source: eventbridge, name: EC2 Spot Instance Interruption Warning, account: "123456789012", detail: { instance-id: i-1 } }
+    expect: { starts: { start: propose, params: { node: i-1, surge: false } } }

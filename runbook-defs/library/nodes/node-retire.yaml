@@ -3,9 +3,9 @@ title: Retire a node that still works
 category: node
 owner: "@platform-sre"
 summary: >-
-  For a node that flaps, fills its disk or is due for retirement by AWS. Once a person agrees, drains it and
+  For a node that flaps, fills its disk or that AWS will retire or take back as Spot. Once a person agrees, drains it and
   terminates its instance. A self-managed group with room gets the new node first.
-symptoms: [node flaps, kubelet is slow, node disk is full, instance retirement is scheduled]
+symptoms: [node flaps, kubelet is slow, node disk is full, instance retirement is scheduled, Spot interruption]
 target: cluster
 premise:                                  # checked again after approval; if false, the run ends
   - node-still-there: { node: "${params.node}" }
@@ -30,6 +30,11 @@ triggers:
     when: alert.name in ["AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED", "AWS_EC2_PERSISTENT_INSTANCE_RETIREMENT_SCHEDULED"]
     target: ${alert.account}
     with: { node: "${alert.labels.entity}" }
+    start: propose
+  - source: eventbridge                   # a warning leaves two minutes, too few to start a new node first
+    when: alert.name in ["EC2 Spot Instance Interruption Warning", "EC2 Instance Rebalance Recommendation"]
+    target: ${alert.account}
+    with: { node: '${alert.detail["instance-id"]}', surge: '${!alert.name.endsWith("Warning")}' }
     start: propose
 
 preflight:
@@ -60,9 +65,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${vars.node} (${steps.survey.provisioner}) reports ${steps.survey.conditions}. It would start
-        ${size(vars.roomy)} new node first, evict ${steps.survey.pods} pods and remove the node.
-        Pods that may block the drain or lose data: ${steps.survey.obstacles}. Look at the node's events.
+        ${vars.node} (${steps.survey.kindInWords.en}): ${steps.survey.conditionsInWords.en}. It would
+        ${size(vars.roomy) > 0 ? "start a new node first, " : ""}evict ${steps.survey.pods} pods and remove the node.
+        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}. Look at the node's events.
 
 protect:
   - id: events

@@ -34,18 +34,18 @@ noStart.message: >-
 killed.message: ${vars.fault.pod} はプローブの失敗で停止されているか、Ready になれません。タイムアウトと呼び出し先を確認してください。
 single.message: >-
   ${vars.name} は終了コード ${vars.fault.exitCode}
-  で失敗しています。最後のログは「${steps.proof.lastLine}」です。 Deployment、StatefulSet、DaemonSet の Pod
+  で失敗しています。${steps.proof.logInWords.ja}。 Deployment、StatefulSet、DaemonSet の Pod
   ではありません。起動元を確認してください。
 findingRelease.message: >-
   ${vars.name} の新しいリビジョン ${vars.release.revision} は ${vars.release.at}
   のデプロイ以降失敗しています。${vars.fault.status}、終了コード
-  ${vars.fault.exitCode}、最後のログは「${steps.proof.lastLine}」です。実行するとリビジョン ${vars.release.previous}
-  に切り戻します。変更点を確認してください: ${vars.release.differences.join("; ")}
+  ${vars.fault.exitCode}、${steps.proof.logInWords.ja}。実行するとリビジョン ${vars.release.previous}
+  に切り戻します。変更点を確認してください: ${listed(vars.release.differences.join("; "), "表示できる差分なし")}
 finding.message: >-
   ${vars.name} の Pod ${steps.app.desired} 個中 ${steps.app.failing}
   個が失敗しており、直近のリリースでは説明できません。終了コード
-  ${vars.fault.exitCode}、最後のログは「${steps.proof.lastLine}」です。 実行すると再起動します。先に依存先と
-  ConfigMap の変更を確認してください。アラート: [${(steps.around.awsIssues + steps.around.alerts).join(", ")}]
+  ${vars.fault.exitCode}、${steps.proof.logInWords.ja}。 実行すると再起動します。先に依存先と
+  ConfigMap の変更を確認してください。発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 back.gate: ${vars.name} のリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}）。切り戻しますか？
 restart.gate: ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。全 Pod を再起動しますか？
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）

@@ -92,7 +92,7 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.name} fails with exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}".
+        ${vars.name} fails with exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}.
         It belongs to no Deployment, StatefulSet or DaemonSet. Look at what started it.
   - id: checks
     when: vars.badRelease
@@ -104,16 +104,16 @@ decide:
       outcome: done
       message: >-
         The new revision ${vars.release.revision} of ${vars.name} fails since the deployment at ${vars.release.at}:
-        ${vars.fault.status}, exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}". It would roll back to
-        revision ${vars.release.previous}. Look at what changed: ${vars.release.differences.join("; ")}
+        ${vars.fault.status}, exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would roll back to
+        revision ${vars.release.previous}. Look at what changed: ${listed(vars.release.differences.join("; "), "nothing that Tasuki may show")}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${steps.app.failing} of ${steps.app.desired} pods of ${vars.name} fail, and no new release explains it:
-        exit ${vars.fault.exitCode}, last log line "${steps.proof.lastLine}". It would restart them. Look first at what
-        they depend on, and at changed ConfigMaps. Alerts: [${(steps.around.awsIssues + steps.around.alerts).join(", ")}]
+        exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would restart them. Look first at what
+        they depend on, and at changed ConfigMaps. Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
 
 act:
   - lock: workload/${params.namespace}/${vars.name}

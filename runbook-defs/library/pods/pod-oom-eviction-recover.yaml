@@ -43,7 +43,7 @@ preflight:
   - id: nothing
     when: failure.find == "not-found"
     finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Look at kubectl describe." }
-  - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read: ${failure.find}." }
+  - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read${failure.find == 'denied' ? ': access is denied' : ''}." }
   - set: { app: steps.find.value(), fault: steps.find.value().fault, owner: steps.find.value().managedBy }
   - id: other
     when: vars.fault.status != "Evicted" && (vars.fault.ended != "OOMKilled" || vars.app.lastRestart + duration("1h") < now)
@@ -65,8 +65,8 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}, limit ${vars.oldMi}Mi
-        (0: none, so look at the node ${vars.fault.node}). Set its resources at their source: Tasuki does not for a
+        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended},
+        ${vars.oldMi == 0 ? "no limit, so look at the node " + vars.fault.node : "limit " + string(vars.oldMi) + "Mi"}. Set its resources at their source: Tasuki does not for a
         single pod, an init container, an unfinished rollout, Flux or an operator. ${vars.owner.name}
 
 act:
@@ -82,7 +82,7 @@ act:
     with:
       query: max(quantile_over_time(0.99, container_memory_working_set_bytes[7d])) / 1048576
       labels: { namespace: "${vars.app.namespace}", container: "${vars.fault.container}", pod: "${vars.fault.pod}" }
-    keep: { mi: 'result.found ? string(int(result.value)) : "?"' }
+    keep: { mi: 'result.found ? string(int(result.value)) + "Mi" : ""' }
     on-failure: continue
     timeout: 30s
   - id: finding
@@ -91,7 +91,7 @@ act:
       outcome: done
       message: >-
         Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi:
-        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use ${steps.usual.mi.orValue("?")}Mi, last release at
+        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}, last release at
         ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Look at the memory graph: if it
         only rises, that is a leak, and this only buys time.
   - lock: workload/${vars.app.namespace}/${vars.app.workload}

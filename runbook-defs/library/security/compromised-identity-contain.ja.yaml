@@ -4,7 +4,7 @@ summary: >-
   ID の操作履歴を保全します。
   その後、都度承認を得て、キーの無効化、ロールのセッションの取り消し、全操作の拒否を行います。
   何も削除せず、封じ込めは人が解除するまで残ります。
-  ルートユーザー・Identity Center・SCP・Kubernetes RBAC・攻撃者が作成したものの除去は手動で対応します。
+  ルートユーザー・Identity Center・SCP・攻撃者が作成したものの除去は手動で対応します。Kubernetes の権限には kubernetes-access-revoke を使います。
   IAM の操作履歴を参照するには、アカウントの regions に us-east-1 が必要です。
   ユーザーの履歴を読み切れない場合は、全操作の拒否について承認を求めます。
 symptoms.1: アクセスキーが漏えいした
@@ -20,11 +20,11 @@ finish-1.message: >-
   ルートユーザーはパスワードと MFA を変更し、キーを無効化して AWS サポートに連絡してください。
   Identity Center ではユーザーを無効化し、セッションを終了して、許可セットで拒否してください。
 deactivate.title: ${params.key} を無効化
-deactivate.gate: ${steps.who.name} の ${params.key} を無効化しますか？[${steps.did.addresses}] のすべてで使えなくなります。
+deactivate.gate: ${steps.who.name} の ${params.key} を無効化しますか？すべての使用元（${listed(steps.did.addresses, "記録なし")}）で使えなくなります。
 revoke.title: ${steps.who.name} のセッションを取り消し
 revoke.gate: ${steps.who.arn} の全セッションを取り消しますか？使用中の Pod とインスタンスは認証情報を再取得するまで失敗します。
 deny.title: ${steps.who.name} の全操作を拒否
-deny.gate: '${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。実行された操作: [${steps.did.changes}]。'
+deny.gate: '${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。実行された操作: ${listed(steps.did.changes, "記録なし")}。'
 finish-2.message: ${steps.who.arn} のセッションと他の認証情報はまだ使えます。
 finish-3.message: 'まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。'
 unwatched.message: >-
@@ -32,10 +32,10 @@ unwatched.message: >-
   漏えい経路を塞ぎ、新しいセッション・引き受けたロール・作成した認証情報を証跡のログで確認してください。
 unsure.message: >-
   ${steps.who.arn} ${params.key} は遮断しましたが、別のアクセス手段が残っている可能性があります。
-  アクセス手段を得る操作: [${vars.otherAccess}]。
-  履歴を読み切れなかったリージョン: [${vars.unread}]。
+  アクセス手段を得る操作: ${listed(vars.otherAccess, "なし")}。
+  履歴を読み切れなかったリージョン: ${listed(vars.unread, "なし")}。
   該当するロールとユーザーを特定し、それぞれ封じ込めてください。
 finish-4.message: >-
   ${steps.who.arn} ${params.key} を封じ込めました。
-  漏えい経路を塞ぎ、[${steps.did.changes}] などの操作を全リージョンで確認してください。
+  漏えい経路を塞ぎ、操作を全リージョンで確認してください。確認できた変更: ${listed(steps.did.changes, "なし")}。
   参照したのは ${params.region == "" ? target.region : params.region} と us-east-1 だけです。

@@ -16,7 +16,7 @@ given:
 cases:
   - name: diagnose says what the key did, and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "from [203.0.113.9] for [RunInstances]. It would deactivate only" }
+    expect: { outcome: done, ran: [], asked: [], message: "from 203.0.113.9. Changes made with it: RunInstances. It would deactivate only" }
   - name: diagnose says that it would deny a user whose key made a session
     mode: diagnose
     answers: { did/regions.0/calls: { events: [ { eventName: GetSessionToken, cloudTrailEvent: "{}" } ] } }
@@ -97,15 +97,15 @@ cases:
   - name: a role that the key assumed is handed over
     answers: { did/regions.0/calls: { events: [ { eventName: AssumeRole, cloudTrailEvent: "{}" } ] } }
     people: [ { at: deactivate, by: hanako, approve: true } ]
-    expect: { outcome: handed-over, ran: [deactivate], message: "[AssumeRole]" }
+    expect: { outcome: handed-over, ran: [deactivate], message: "access: AssumeRole." }
   - name: a session that was made while people decided is handed over
     answers: { meanwhile/regions.0/calls: { events: [ { eventName: GetSessionToken, cloudTrailEvent: "{}" } ] } }
     people: [ { at: deactivate, by: hanako, approve: true } ]
-    expect: { outcome: handed-over, ran: [deactivate], message: "[GetSessionToken]" }
+    expect: { outcome: handed-over, ran: [deactivate], message: "access: GetSessionToken." }
   - name: a watch that fails is handed over
     answers: { later/regions.0/calls: { error: denied } }
     people: [ { at: deactivate, by: hanako, approve: true } ]
-    expect: { outcome: handed-over, ran: [deactivate], message: "not fully read: [us-east-1]" }
+    expect: { outcome: handed-over, ran: [deactivate], message: "not fully read: us-east-1" }
   - name: a denial of the user also contains their federation token
     answers: { did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] } }
     people:

@@ -5,7 +5,7 @@ owner: "@platform-sre"
 summary: >-
   Saves what the identity did. Then, asking each time, it deactivates the key, revokes a role's sessions, or denies
   the identity everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center,
-  SCPs, Kubernetes RBAC and removing what the attacker made are left to a person. To see calls to IAM it needs
+  SCPs and removing what the attacker made are left to a person; for Kubernetes use kubernetes-access-revoke. To see calls to IAM it needs
   us-east-1 among the account's regions; where it cannot see all that a user did, it asks to deny everything.
 symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
 target: account
@@ -80,7 +80,7 @@ act:                                      # an undo of these waits for a person'
       - id: deactivate
         title: Deactivate ${params.key}
         when: vars.hasKey
-        gate: Deactivate ${params.key} of ${steps.who.name}? It stops working for all of [${steps.did.addresses}].
+        gate: Deactivate ${params.key} of ${steps.who.name}? It stops working everywhere; it was used from ${listed(steps.did.addresses, "no recorded address")}.
         action: aws.iam.deactivate-access-key
         with: { accessKeyId: "${steps.who.lastingKey}", user: "${steps.who.name}" }
       - id: revoke
@@ -93,7 +93,7 @@ act:                                      # an undo of these waits for a person'
         title: Deny ${steps.who.name} everything
         when: vars.denyAll
         gate:
-          ask: Deny ${steps.who.arn} everything? All that uses it stops. It was used for [${steps.did.changes}].
+          ask: Deny ${steps.who.arn} everything? All that uses it stops. It was used for ${listed(steps.did.changes, "no recorded change")}.
           on-denied: continue             # the key stays inactive
         action: aws.iam.contain-principal
         with: { principal: "${steps.who.arn}", incident: "${vars.mark}", mode: all }
@@ -140,9 +140,9 @@ verify:
       outcome: handed-over
       message: >-
         ${steps.who.arn} ${params.key} is blocked, but other access may remain. Calls that give access:
-        [${vars.otherAccess}]. Regions not fully read: [${vars.unread}]. Find those roles and users, and contain each.
+        ${listed(vars.otherAccess, "none")}. Regions not fully read: ${listed(vars.unread, "none")}. Find those roles and users, and contain each.
   - finish:
       outcome: done
       message: >-
-        ${steps.who.arn} ${params.key} is contained. Close the leak, and review what it did in all regions, such as
-        [${steps.did.changes}]. Only ${params.region == "" ? target.region : params.region} and us-east-1 were read.
+        ${steps.who.arn} ${params.key} is contained. Close the leak, and review what it did in all regions. Changes seen:
+        ${listed(steps.did.changes, "none")}. Only ${params.region == "" ? target.region : params.region} and us-east-1 were read.

@@ -23,25 +23,25 @@ hunt.title: 同じイメージの稼働場所を確認
 notSystem.message: ${params.namespace} の Pod はクラスターの動作に必要です。代わりにノード ${steps.pod.nodeName} を手作業で隔離してください。
 few.message: ${size(vars.pods)} 個の Pod が該当しますが、1 回の上限は 20 個です。scope を絞ってください。
 finding.message: >-
-  ${steps.pod.nodeName} 上の ${params.pod} は Secret [${steps.reach.secrets}] とロール [${steps.reach.roles}]
-  を持っています。同じイメージは Namespace [${steps.hunt.places.orValue("?")}] で稼働中です。隔離の抜け道:
-  [${vars.gaps}]。実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon
-  します。管理者の kubectl exec でないか、監査ログを確認してください。
+  ${params.pod} は ${steps.pod.nodeName} 上で動いています。Secret: ${listed(steps.reach.secrets, "なし")}。ロール: ${steps.reach.rolesInWords.ja}。
+  同じイメージが動く Namespace: ${listed(steps.hunt.places.orValue("参照できません"), "なし")}。隔離の抜け道: ${steps.reach.gapsInWords.ja}。
+  実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon します。
+  管理者の kubectl exec でないか、監査ログを確認してください。
 proof.title: ログ、マニフェスト、イベントを保全
 sealed.evidence: 隔離前の ${params.pod}
 contain.gate: >-
   ${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道:
-  [${vars.gaps}]。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。
+  ${steps.reach.gapsInWords.ja}。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。
 cordon.title: ノードへの新しい Pod の配置を停止
 quarantine.title: Pod を隔離
 held.title: Pod に隔離ラベルが付いたことを確認
 open.message: >-
-  Pod を隔離しましたが、封じ込めは未完了です: ${vars.gaps}。${steps.pod.nodeName}
-  を隔離するか、該当ポリシーの対象を絞ってください。その後 Secret [${steps.reach.secrets}]
-  をローテーションし、ロール [${steps.reach.roles}] を封じ込めてください。
+  Pod を隔離しましたが、封じ込めは未完了です: ${steps.reach.gapsInWords.ja}。${steps.pod.nodeName}
+  を隔離するか、該当ポリシーの対象を絞ってください。その後 Secret （${listed(steps.reach.secrets, "なし")}）
+  をローテーションし、ロール（${steps.reach.rolesInWords.ja}） を封じ込めてください。
 contained.message: >-
   Pod に ${steps.quarantine.policy} を適用し、${steps.pod.nodeName} を cordon
   しました。確立済みの接続は残ることがあるため、通信の停止を確認してください。 Secret
-  [${steps.reach.secrets}] のローテーション、ロール [${steps.reach.roles}]
+  （${listed(steps.reach.secrets, "なし")}） のローテーション、ロール（${steps.reach.rolesInWords.ja}）
   の封じ込め（compromised-identity-contain）、安全なイメージのリリースが必要です。
 contain.title: ノードを cordon して Pod を隔離

@@ -33,6 +33,10 @@ cases:
       labels: { namespace: shop, pod: api-1 } }
     expect: { starts: { target: prod-a, start: propose, params: { pod: api-1, escaped: true } } }
 
+  - name: GuardDuty reports an attack sequence
+    alert: { source: guardduty, name: "AttackSequence:EKS/CompromisedCluster", cluster: prod-a, labels: { namespace: shop, pod: api-1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { pod: api-1, escaped: false } } }
+
   - name: Falco reports a shell
     alert: { source: falco, name: Terminal shell in container, cluster: prod-a, labels: { namespace: shop, pod: api-1 } }
     expect: { starts: { target: prod-a, start: propose, params: { pod: api-1, escaped: false } } }
@@ -41,7 +45,7 @@ cases:
     mode: diagnose
     expect:
       outcome: done
-      message: "Secrets [db, tls] and roles [?, Role/edit]. Its images run in the namespaces [shop]"
+      message: "Secrets: db, tls. Its roles: Role/edit, perhaps some that could not be read. Namespaces with its images: shop."
       ran: []
 
   - name: all pods of the image are quarantined, and people are paged
@@ -61,7 +65,7 @@ cases:
       - { at: contain, by: hanako, approve: true }
     expect:
       outcome: handed-over
-      message: "NOT contained: hostNetwork, privileged, NetworkPolicy/dns"
+      message: "NOT contained: it shares the node's network, it is privileged, NetworkPolicy/dns still lets traffic through"
       inputs: { quarantine: { pods: [api-1] } }
 
   - name: an undo releases the pods only on a further order

@@ -17,21 +17,17 @@ premise:                                  # checked again after approval; if fal
 parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: The pod that was reported }
-  scope:
-    type: string
-    default: pod
-    choices: [pod, owner, service-account, image]
-    description: Only this pod, or all in its namespace that share this with it
+  scope: { type: string, default: pod, choices: [pod, owner, service-account, image],
+           description: "Only this pod, or all in its namespace that share this with it" }
   escaped: { type: bool, default: false, description: The finding says that the node was reached }
   pager: { type: string, default: "", max: 63, description: The pager's service in tasuki.yml; empty pages nobody }
 triggers:
   - source: guardduty
-    when: alert.name.matches(":(Runtime|Kubernetes|EKS)/") && alert.labels.pod != ""
+    when: >-
+      (alert.name.matches(":(Runtime|Kubernetes)/") || alert.name == "AttackSequence:EKS/CompromisedCluster")
+      && alert.labels.pod != ""
     target: ${alert.cluster}
-    with:
-      namespace: ${alert.labels.namespace}
-      pod: ${alert.labels.pod}
-      escaped: ${alert.name.startsWith("PrivilegeEscalation:Runtime/")}
+    with: { namespace: "${alert.labels.namespace}", pod: "${alert.labels.pod}", escaped: '${alert.name.startsWith("PrivilegeEscalation:Runtime/")}' }
     start: propose
   - source: falco
     when: >-
@@ -47,7 +43,7 @@ preflight:
   - id: reach
     title: What can an intruder reach from it?
     run: pod-exposure
-    with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}" }
+    with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}", escaped: "${params.escaped}" }
   - id: peers
     title: Which pods belong with it?
     action: kubernetes.list
@@ -69,7 +65,6 @@ preflight:
 decide:
   - set:
       pods: distinct([params.pod] + steps.peers.chosen)
-      gaps: '(steps.reach.gaps + (params.escaped ? ["escaped"] : [])).join(", ")'
       label: '"pod-" + steps.pod.uid.split("-")[0]'
   - set: { left: "size(steps.peers.serving.filter(name, !(name in vars.pods)))" }
   - id: notSystem
@@ -83,8 +78,8 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.pod} on ${steps.pod.nodeName} holds the Secrets [${steps.reach.secrets}] and roles [${steps.reach.roles}].
-        Its images run in the namespaces [${steps.hunt.places.orValue("?")}]. Ways around a quarantine: [${vars.gaps}].
+        ${params.pod} runs on ${steps.pod.nodeName}. Its Secrets: ${listed(steps.reach.secrets, "none")}. Its roles: ${steps.reach.rolesInWords.en}.
+        Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}. Ways around a quarantine: ${steps.reach.gapsInWords.en}.
         It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready, and cordon the node.
         Look at the audit log: was this an administrator's kubectl exec?
 
@@ -105,7 +100,7 @@ act:
   - id: contain
     title: Cordon the node and quarantine the pods
     gate: >-
-      Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: [${vars.gaps}].
+      Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: ${steps.reach.gapsInWords.en}.
       The node ${steps.pod.nodeName} is cordoned too, and stays so. Deny if this was an administrator's work.
     steps:
       - id: cordon                        # first, so that no replacement starts beside the intruder
@@ -133,16 +128,16 @@ verify:
       ja: ${params.namespace}/${params.pod} を隔離しました。認証情報はまだ有効です。${run.id} を確認してください。
       pager: ${params.pager}
   - id: open
-    when: vars.gaps != ""
+    when: size(steps.reach.gaps) > 0
     finish:
       outcome: handed-over
       message: >-
-        The pods are in quarantine but NOT contained: ${vars.gaps}. Isolate ${steps.pod.nodeName}, or narrow those
-        policies. Then rotate the Secrets [${steps.reach.secrets}] and contain the roles [${steps.reach.roles}].
+        The pods are in quarantine but NOT contained: ${steps.reach.gapsInWords.en}. Isolate ${steps.pod.nodeName}, or narrow those
+        policies. Then rotate the Secrets (${listed(steps.reach.secrets, "none")}) and contain the roles (${steps.reach.rolesInWords.en}).
   - id: contained
     finish:
       outcome: done
       message: >-
         The pods are under ${steps.quarantine.policy}, and ${steps.pod.nodeName} is cordoned. Check that their traffic has
-        stopped: open connections may go on. Rotate the Secrets [${steps.reach.secrets}], contain the roles
-        [${steps.reach.roles}] (compromised-identity-contain), and release a clean image.
+        stopped: open connections may go on. Rotate the Secrets (${listed(steps.reach.secrets, "none")}), contain the roles
+        (${steps.reach.rolesInWords.en}) with compromised-identity-contain, and release a clean image.

@@ -22,19 +22,19 @@ control.title: メッシュのコントロールプレーンを確認
 down.message: ${steps.plane.down[0].name} に利用可能な Pod がなく、変更がプロキシに届きません。
 route.title: リクエストの宛先を確認
 unclear.message: >-
-  [${steps.route.routes.join(", ")}] に障害のある宛先は見つかりません: [${vars.shown}]。バージョン別のエラーと
+  ${params.service} に障害のある宛先は見つかりません: ${listed(vars.shown.ja, "ルートなし")}。バージョン別のエラーと
   istioctl proxy-status を確認し、from=宛先 か restart=Deployment名 を付けて開始してください。
 byHand.message: >-
   ${steps.route.routes.join(", ")} の ${vars.bad[0].name} が失敗しています:
-  ${vars.shown}。ルートは管理元で変更してください。 Tasuki が変更できるのは、ルートが 1
+  ${vars.shown.ja}。ルートは管理元で変更してください。 Tasuki が変更できるのは、ルートが 1
   つ、同じルールの正常な宛先が 1 つで、Flux やコントローラーの管理外の場合です。${vars.owner.name}
 finding.message: >-
   ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.bad[0].name}
-  にトラフィックを送っています（${vars.shown}）。実行すると ${vars.good[0]}
+  にトラフィックを送っています（${vars.shown.ja}）。実行すると ${vars.good[0]}
   に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
-sized.message: ${vars.good[0]} の負荷が 2 倍を超えます（${vars.shown}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
+sized.message: ${vars.good[0]} の負荷が 2 倍を超えます（${vars.shown.ja}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
 sealed.evidence: 変更前の宛先と重み
-move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown}。Argo CD 管理下では自動同期を停止し、停止したままにします。
+move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
 unchecked.message: 変更は完了しましたが、エラー率は未確認です。手作業で確認してください。重みを変えた場合は、自動同期の再開前に Git に反映してください。

@@ -64,13 +64,15 @@ steps:
           all: steps.route.destinations
           owner: steps.route.managedBy
           bad: 'steps.route.destinations.filter(d, d.weight > 0 && (params.from == "" ? d.ready == 0 : d.name == params.from))'
-          shown: steps.route.destinations.map(d, d.name + " weight=" + string(d.weight) + " ready=" + string(d.ready)).join("; ")
+          shown: >-
+            {"en": steps.route.destinations.map(d, d.name + " has weight " + string(d.weight) + " and " + string(d.ready) + " Ready pods").join("; "),
+            "ja": steps.route.destinations.map(d, d.name + " は重み " + string(d.weight) + "・Ready " + string(d.ready) + " 個").join("、")}
       - id: unclear
         when: size(vars.bad) == 0
         finish:
           outcome: handed-over
           message: >-
-            No bad destination was found in [${steps.route.routes.join(", ")}]: [${vars.shown}]. Look at the errors by
+            No bad destination was found for ${params.service}: ${listed(vars.shown.en, "it has no route")}. Look at the errors by
             version and at istioctl proxy-status; then start again with from=DESTINATION or restart=DEPLOYMENT.
       - set:                              # has Ready pods, and stands beside the bad one in each of its rules
           good: >-
@@ -82,20 +84,20 @@ steps:
         finish:
           outcome: handed-over
           message: >-
-            ${vars.bad[0].name} fails in ${steps.route.routes.join(", ")}: ${vars.shown}. Change the route at its source.
+            ${vars.bad[0].name} fails in ${steps.route.routes.join(", ")}: ${vars.shown.en}. Change the route at its source.
             Tasuki needs one route, one healthy destination beside the bad one, and no Flux or controller. ${vars.owner.name}
       - id: finding
         when: run.mode == "diagnose"
         finish:
           outcome: done
           message: >-
-            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${vars.bad[0].ready} Ready pods (${vars.shown}).
+            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${vars.bad[0].ready} Ready pods (${vars.shown.en}).
             It would move that traffic to ${vars.good[0]}. Look at whether that can take the load, and who changed the route.
       - id: sized                         # with no pods to compare, the good one's load may at most double
         assert: >-
           params.pods.hasValue() || vars.bad[0].pods > 0
           || vars.bad.all(b, vars.all.exists(g, g.rule == b.rule && g.name == vars.good[0] && g.weight >= b.weight))
-        message: The load of ${vars.good[0]} would more than double (${vars.shown}). Start again with pods=N, the Ready pods that it needs.
+        message: The load of ${vars.good[0]} would more than double (${vars.shown.en}). Start again with pods=N, the Ready pods that it needs.
       - id: sealed
         evidence: Destinations and weights before the change
         action: mesh.route
@@ -104,7 +106,7 @@ steps:
       - id: move
         title: Move the traffic
         gate: >-
-          Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown}.
+          Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown.en}.
           If Argo CD manages it, auto-sync is paused and stays paused.
         guards:
           - mesh-has-room:

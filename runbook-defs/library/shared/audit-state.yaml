@@ -59,10 +59,24 @@ steps:
       stops: >-
         [steps.status.stopLoggingTime.orValue(now)].filter(at, !steps.status.isLogging.orValue(true))
         + steps.recorders.named.orValue([]).filter(r, !r.recording).map(r, r.lastStopTime)
+  - set: { found: "sort(vars.faults.filter(name, vars.faults[name]))" }
 outputs:
-  faults: sort(vars.faults.filter(name, vars.faults[name]))
+  faults: vars.found
+  inWords: >-
+    {"en": vars.found.map(f, {"trail-deleted": "the trail is deleted", "trail-unreadable": "the trail cannot be read",
+    "trail-stopped": "the trail is stopped", "wrong-bucket": "the trail delivers to another bucket",
+    "delivery-fails": "its logs cannot be delivered (" + steps.status.latestDeliveryError.orValue("") + ")",
+    "no-validation": "log file validation is off", "one-region": "not all regions are recorded",
+    "no-management-events": "management events are not recorded", "recorder-stopped": "the recorder is stopped",
+    "recorder-deleted": "the recorder is deleted", "channel-deleted": "the delivery channel is deleted"}[f]).join("; "),
+    "ja": vars.found.map(f, {"trail-deleted": "証跡の削除", "trail-unreadable": "証跡を参照できない状態",
+    "trail-stopped": "証跡の停止", "wrong-bucket": "別のバケットへの配信",
+    "delivery-fails": "ログの配信失敗（" + steps.status.latestDeliveryError.orValue("") + "）",
+    "no-validation": "ログファイル検証の無効化", "one-region": "記録されないリージョン",
+    "no-management-events": "管理イベントの記録漏れ", "recorder-stopped": "レコーダーの停止",
+    "recorder-deleted": "レコーダーの削除", "channel-deleted": "配信チャネルの削除"}[f]).join("、")}
   stops: vars.stops.filter(at, at > timestamp(0))
-  bucket: steps.settings.bucket.orValue("-")
+  bucket: steps.settings.bucket.orValue("")
   validates: steps.settings.validates.orValue(true)
   deliveryError: steps.status.latestDeliveryError.orValue("")
   selectors: >-                           # a request that keeps the present ones, and adds management events

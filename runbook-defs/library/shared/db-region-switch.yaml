@@ -25,20 +25,20 @@ steps:
     action: aws.metric
     with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
             dimensions: { DBClusterIdentifier: "${steps.regions.heir.split(':')[6]}" } }
-    keep: { millis: 'result.found ? string(int(result.value)) : "?"' }
+    keep: { millis: 'result.found ? string(int(result.value)) + " ms" : ""' }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.regions.writer} writes. It would promote ${steps.regions.heir}, which is ${steps.behind.millis} ms behind.
+        ${steps.regions.writer} writes. It would promote ${steps.regions.heir}, which is ${listed(steps.behind.millis, "an unknown time")} behind.
         Look at whether applications can reach that region, and whether both have the same engine version.
   - lock: database/${params.database}
     steps:
       - id: switchover
         title: Switch to ${params.region} without losing writes
         when: "!params.allowDataLoss"
-        gate: Make ${steps.regions.heir} the writer? Writes pause until it has caught up (${steps.behind.millis} ms).
+        gate: Make ${steps.regions.heir} the writer? Writes pause until it has caught up (${listed(steps.behind.millis, "an unknown time")}).
         action: aws.call
         with: { service: rds, operation: SwitchoverGlobalCluster, region: "${params.region}",
                 params: { globalClusterIdentifier: "${params.database}",
@@ -47,7 +47,7 @@ steps:
       - id: force
         title: Fail over to ${params.region} and lose unreplicated writes
         when: params.allowDataLoss
-        gate: Make ${steps.regions.heir} the writer, and lose the writes that it lacks (${steps.behind.millis} ms)?
+        gate: Make ${steps.regions.heir} the writer, and lose the writes that it lacks (${listed(steps.behind.millis, "an unknown time")})?
         action: aws.call
         with:
           service: rds

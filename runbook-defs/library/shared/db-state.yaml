@@ -87,3 +87,6 @@ outputs:
     + (vars.pending ? ["pending-change"] : [])
   host: steps.cluster.host.or(steps.instance.host).orValue("")
   port: steps.cluster.port.or(steps.instance.port).orValue(0)
+  lagInWords: >-
+    {"en": steps.lag.millis.orValue(0) < 0 ? "behind by an unknown time" : string(steps.lag.millis.orValue(0)) + " ms behind",
+    "ja": steps.lag.millis.orValue(0) < 0 ? "遅延は不明" : "遅延 " + string(steps.lag.millis.orValue(0)) + " ms"}

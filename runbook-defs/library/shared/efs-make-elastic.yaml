@@ -9,7 +9,7 @@ steps:
     keep: { modes: 'result.fileSystems[0].throughputMode + ", " + result.fileSystems[0].performanceMode' }
   - id: bursts
     assert: steps.system.modes == "bursting, generalPurpose"
-    message: ${params.id} is ${steps.system.modes}; only bursting, generalPurpose is switched. Look at its clients.
+    message: ${params.id} has the modes ${steps.system.modes}; only a general-purpose one that bursts is switched. Look at its clients.
   - id: finding
     when: run.mode == "diagnose"
     finish:

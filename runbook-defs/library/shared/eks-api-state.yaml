@@ -8,9 +8,10 @@ steps:
     action: aws.call
     with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
     keep:
+      arn: result.cluster.arn
       status: result.cluster.status
       vpc: result.cluster.resourcesVpcConfig
-      issues: result.cluster.health.issues.map(i, ([i.code] + i.resourceIds).join(" "))
+      issues: result.cluster.health.issues.map(i, ([listed(i.message, i.code)] + i.resourceIds).join(" "))
       key: result.cluster.encryptionConfig.map(e, e.provider.keyArn)[?0].orValue("")
   - id: key                               # EKS can take hours to list a disabled key among its issues
     when: steps.cluster.key != ""
@@ -25,6 +26,14 @@ outputs:
   readyz: >-
     failure.readyz != "" ? failure.readyz : steps.readyz.ok.orValue(false) ? "ok"
     : steps.readyz.reachable.orValue(false) ? steps.readyz.failed.orValue([]).join(", ") : "unreachable"
+  inWords: >-
+    {"en": failure.readyz == "denied" ? "refuses Tasuki" : steps.readyz.ok.orValue(false) ? "answers"
+    : steps.readyz.reachable.orValue(false) ? "fails its checks (" + listed(steps.readyz.failed.orValue([]), "unnamed") + ")"
+    : "does not answer",
+    "ja": failure.readyz == "denied" ? "Tasuki を拒否しています" : steps.readyz.ok.orValue(false) ? "応答しています"
+    : steps.readyz.reachable.orValue(false) ? "チェック（" + listed(steps.readyz.failed.orValue([]), "詳細不明") + "）に失敗しています"
+    : "応答しません"}
+  arn: steps.cluster.arn
   status: steps.cluster.status
   issues: steps.cluster.issues
   vpc: steps.cluster.vpc

@@ -16,5 +16,5 @@ steps:
       steps.endpoint.private == params.private
       && sort(steps.endpoint.admitted) in [sort(params.admitted), sort(distinct(params.admitted + params.added))]
     message: >-
-      Somebody has changed the endpoint: it admits [${steps.endpoint.admitted.join(", ")}], and private access is
-      ${steps.endpoint.private}. This run would overwrite that. Start a new run, or change the networks by hand.
+      Somebody has changed the endpoint: it admits ${listed(steps.endpoint.admitted, "no public network")}, and private access is
+      ${steps.endpoint.private ? "on" : "off"}. This run would overwrite that. Start a new run, or change the networks by hand.

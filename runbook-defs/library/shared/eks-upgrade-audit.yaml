@@ -74,6 +74,14 @@ steps:
       addons: >-
         steps.addons.filter(a, !a.steps.offered.fits.orValue(false)).map(a, {"name": a.item,
         "from": a.steps.installed.version.orValue(""), "to": a.steps.offered.version.orValue("")})
+  - set:
+      obstacles: >-
+        {"en": steps.subnets.full.map(s, s + " has fewer than 5 free addresses") + steps.nodes.tooOld.map(v, "kubelet " + v + " is too old")
+        + steps.budgets.tight.map(b, "PodDisruptionBudget " + b + " allows no eviction")
+        + vars.addons.filter(a, a.to == "").map(a, a.name + " " + a.from + " has no version that fits"),
+        "ja": steps.subnets.full.map(s, s + " の空き IP が 5 未満") + steps.nodes.tooOld.map(v, "kubelet " + v + " が古すぎる")
+        + steps.budgets.tight.map(b, "PodDisruptionBudget " + b + " が退避を許可しない")
+        + vars.addons.filter(a, a.to == "").map(a, a.name + " " + a.from + " に対応バージョンがない")}
 outputs:
   addons: vars.addons
   groups: vars.behind.filter(g, g.steps.group.hasImage.orValue(false)).map(g, g.item)
@@ -81,7 +89,5 @@ outputs:
   groupsByHand: vars.behind.filter(g, !g.steps.group.hasImage.orValue(false)).map(g, g.item)
   insightErrors: steps.insights.errors
   warnings: steps.insights.warnings
-  obstacles: >-
-    steps.subnets.full.map(s, s + " (availableIpAddressCount < 5)") + steps.nodes.tooOld.map(v, "kubelet " + v)
-    + steps.budgets.tight.map(b, "PodDisruptionBudget " + b + " (disruptionsAllowed = 0)")
-    + vars.addons.filter(a, a.to == "").map(a, a.name + " " + a.from + " (addonVersions = 0)")
+  obstacles: vars.obstacles.en
+  obstaclesInWords: vars.obstacles

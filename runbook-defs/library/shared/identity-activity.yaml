@@ -28,7 +28,7 @@ steps:
         evidence: The calls of ${vars.filter[1]} in ${region}
         keep:                             # no policy can deny GetCallerIdentity
           whole: "!result.truncated"
-          addresses: distinct(result.events.map(e, string(json(e.cloudTrailEvent).?sourceIPAddress.orValue("?"))))
+          addresses: distinct(result.events.map(e, string(json(e.cloudTrailEvent).?sourceIPAddress.orValue("")))).filter(a, a != "")
           succeeded: >-
             distinct(result.events.filter(e, e.eventName != "GetCallerIdentity"
             && !has(json(e.cloudTrailEvent).errorCode)).map(e, e.eventName))

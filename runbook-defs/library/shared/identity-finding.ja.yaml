@@ -7,16 +7,16 @@ parameters.addresses: 使用元のアドレス
 parameters.changes: 実行された変更
 parameters.unread: 履歴を読み切れなかったリージョン
 everything.message: >-
-  過去 7 日間に ${params.arn} ${params.key} は [${params.addresses}] から使用され、[${params.changes}] を実行しました。
+  過去 7 日間の ${(params.arn + " " + params.key).trim()} の使用元: ${listed(params.addresses, "記録なし")}。実行された変更: ${listed(params.changes, "記録なし")}。
   他の認証情報も使われている可能性があるため、実行すると長期キーの指定があれば無効化し、全操作を拒否します。
   自組織のシステムも止まるため、どのアドレスが自組織のものか確認してください。
-  履歴を読み切れなかったリージョン: [${params.unread}]。
+  ${params.unread == "" ? "" : "リージョン " + params.unread + " の履歴は読み切れませんでした。"}
 sessions.message: >-
-  過去 7 日間に ${params.arn} ${params.key} は [${params.addresses}] から使用され、[${params.changes}] を実行しました。
+  過去 7 日間の ${(params.arn + " " + params.key).trim()} の使用元: ${listed(params.addresses, "記録なし")}。実行された変更: ${listed(params.changes, "記録なし")}。
   実行するとロールの全セッションを取り消します。
   認証情報を再取得するまで失敗するため、このロールを使う Pod とインスタンスを確認してください。
-  履歴を読み切れなかったリージョン: [${params.unread}]。
+  ${params.unread == "" ? "" : "リージョン " + params.unread + " の履歴は読み切れませんでした。"}
 keyOnly.message: >-
-  過去 7 日間に ${params.arn} のキー ${params.key} は [${params.addresses}] から使用され、[${params.changes}] を実行しました。
+  過去 7 日間の ${params.arn} のキー ${params.key} の使用元: ${listed(params.addresses, "記録なし")}。実行された変更: ${listed(params.changes, "記録なし")}。
   実行するとこのキーだけを無効化します。
   自組織のシステムも止まるため、どのアドレスが自組織のものか確認してください。

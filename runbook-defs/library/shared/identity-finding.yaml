@@ -13,21 +13,24 @@ steps:
     finish:
       outcome: done
       message: >-
-        In seven days ${params.arn} ${params.key} was used from [${params.addresses}] for [${params.changes}].
+        In seven days ${(params.arn + " " + params.key).trim()} was used from ${listed(params.addresses, "no recorded address")}.
+        Changes made with it: ${listed(params.changes, "none recorded")}.
         It would deactivate the key if a lasting one is named, and deny the identity everything, since other
         credentials may be in use. Look at which addresses are yours, since those systems stop too.
-        Regions not fully read: [${params.unread}].
+        ${params.unread == "" ? "" : "Not all calls could be read in " + params.unread + "."}
   - id: sessions
     when: params.arn.contains(":role/")
     finish:
       outcome: done
       message: >-
-        In seven days ${params.arn} ${params.key} was used from [${params.addresses}] for [${params.changes}].
+        In seven days ${(params.arn + " " + params.key).trim()} was used from ${listed(params.addresses, "no recorded address")}.
+        Changes made with it: ${listed(params.changes, "none recorded")}.
         It would revoke all sessions of the role. Look at which pods and instances use it, since they fail until they
-        get new credentials. Regions not fully read: [${params.unread}].
+        get new credentials. ${params.unread == "" ? "" : "Not all calls could be read in " + params.unread + "."}
   - id: keyOnly
     finish:
       outcome: done
       message: >-
-        In seven days the key ${params.key} of ${params.arn} was used from [${params.addresses}] for [${params.changes}].
+        In seven days the key ${params.key} of ${params.arn} was used from ${listed(params.addresses, "no recorded address")}.
+        Changes made with it: ${listed(params.changes, "none recorded")}.
         It would deactivate only that key. Look at which addresses are yours, since those systems stop too.

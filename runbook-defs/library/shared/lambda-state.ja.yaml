@@ -4,5 +4,6 @@ parameters.name: 関数名
 parameters.alias: エイリアス。空なら唯一のエイリアス
 parameters.region: リージョン。空なら対象のリージョン
 aliases.evidence: 変更前のエイリアス
-assert-1.message: '[${steps.aliases.names.join(", ")}] のうち障害中のものを alias に指定してください。'
+assert-1.message: >-
+  障害中のエイリアスを alias に指定してください。関数のエイリアス: ${listed(steps.aliases.names, "なし")}。
 settings.evidence: 変更前の設定

@@ -12,7 +12,7 @@ steps:
     evidence: The aliases before any change
     keep: { meant: 'result.aliases.filter(a, params.alias in ["", a.name])', names: "result.aliases.map(a, a.name)" }
   - assert: size(steps.aliases.meant) == 1 || (params.alias == "" && size(steps.aliases.names) == 0)
-    message: Give as "alias" the one of [${steps.aliases.names.join(", ")}] that fails.
+    message: Give as "alias" the one that fails. The function has ${listed(steps.aliases.names, "none")}.
   - set:
       version: steps.aliases.meant.map(a, a.functionVersion)[?0].orValue("$LATEST")
       weights: steps.aliases.meant.map(a, a.routingConfig.additionalVersionWeights)[?0].orValue({})

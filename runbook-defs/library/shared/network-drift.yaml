@@ -64,11 +64,30 @@ steps:
         "localGatewayId", "carrierGatewayId", "coreNetworkArn"].filter(key, key in r).map(key, string(r[key])).join(" ")))
   - set: { lines: 'vars.kind == "sg" ? vars.permissions : vars.kind == "acl" ? vars.entries : vars.routes' }
   - set: { present: "vars.lines[0]", past: "vars.lines[?1].orValue(vars.lines[0])" }
-  - set: { added: "vars.present.filter(r, !(r in vars.past) && r.contains(params.only))" }
+  - set:
+      added: vars.present.filter(r, !(r in vars.past) && r.contains(params.only))
+      lost: vars.past.filter(r, !(r in vars.present) && r.contains(params.only))
+  - set:                                  # in English, then in Japanese: the lost rules, then the added ones
+      told: >-
+        [{"in": "WHAT from PEER", "out": "WHAT to PEER", "all": "all traffic", "route": "the route to PEER through WHAT",
+        "allow": " (allowed by entry #)", "deny": " (denied by entry #)"},
+        {"in": "PEER からの WHAT", "out": "PEER への WHAT", "all": "全トラフィック", "route": "WHAT 経由の PEER へのルート",
+        "allow": "（エントリ # で許可）", "deny": "（エントリ # で拒否）"}].map(say, [vars.lost, vars.added].map(rules,
+        rules.map(r, r.split(" ")).map(w, vars.kind == "rtb" ? say.route.replace("PEER", w[0]).replace("WHAT", w[size(w) - 1])
+        : [size(w) - 4].map(p, say[w[0]].replace("PEER", w[p + 3]).replace("WHAT", w[p] == "-1" ? say.all
+        : w[p] in ["tcp", "6", "udp", "17"] ? (w[p] in ["tcp", "6"] ? "TCP " : "UDP ") + distinct([w[p + 1], w[p + 2]]).join("-")
+        : w[p] in ["icmp", "1", "icmpv6", "58"] ? "ICMP" : "IP/" + w[p]))[0]
+        + (vars.kind == "acl" ? say[w[2]].replace("#", w[1]) : ""))))
 outputs:
   recorded: size(vars.both) > 1
   present: vars.present
-  lost: vars.past.filter(r, !(r in vars.present) && r.contains(params.only))
+  lost: vars.lost
   added: vars.added
+  lostInWords: >-
+    {"en": listed(vars.told[0][0], "no rule"),
+    "ja": listed(vars.told[1][0], "なし")}
+  addedInWords: >-
+    {"en": listed(vars.told[0][1], "none"),
+    "ja": listed(vars.told[1][1], "なし")}
   denials: >-                             # new entries of an ACL that deny, under a number that was free
     vars.added.filter(r, r.contains(" deny ") && !vars.past.exists(old, old.startsWith(r.split("deny")[0])))

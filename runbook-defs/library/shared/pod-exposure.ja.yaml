@@ -4,3 +4,5 @@ summary: ノードへのアクセス、Secret、ロール、隔離後も通信�
 parameters.namespace: Namespace
 parameters.pod: Pod の名前
 parameters.account: Pod の ServiceAccount
+parameters.escaped: >-
+  ノードへの到達が検知されている

@@ -5,6 +5,7 @@ parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: Name of the pod }
   account: { type: name, description: Its ServiceAccount }
+  escaped: { type: bool, default: false, description: A finding says that the node was reached }
 steps:
   - id: spec
     action: kubernetes.get
@@ -46,15 +47,28 @@ steps:
         action: kubernetes.list
         with: { kind: ClusterRoleBinding, limit: 5000 }
         keep: { names: "result.items.filter(b, vars.subject in b.subjects).map(b, b.role)" }
+  - set:
+      gaps: >-
+        steps.spec.shared + (steps.spec.volumes.exists(v, has(v.hostPath)) ? ["hostPath"] : [])
+        + (steps.spec.containers.exists(c, c.privileged == true) ? ["privileged"] : [])
+        + steps.policies.open.map(name, "NetworkPolicy/" + name) + (params.escaped ? ["escaped"] : [])
+      roles: >-                           # "?" stands for what could not be read
+        distinct([steps.irsa.roleArn.orValue("?")] + steps.podIdentity.arns.orValue(["?"]) + steps.roles.names.orValue(["?"])
+        + steps.clusterRoles.names.orValue(["?"])).filter(name, name != "")
 outputs:
-  gaps: >-
-    steps.spec.shared + (steps.spec.volumes.exists(v, has(v.hostPath)) ? ["hostPath"] : [])
-    + (steps.spec.containers.exists(c, c.privileged == true) ? ["privileged"] : [])
-    + steps.policies.open.map(name, "NetworkPolicy/" + name)
+  gaps: vars.gaps
+  gapsInWords: >-
+    {"en": listed(vars.gaps.map(g, {"hostNetwork": "it shares the node's network", "hostPID": "it sees the node's processes",
+    "hostIPC": "it shares memory with the node", "hostPath": "it mounts files of the node", "privileged": "it is privileged",
+    "escaped": "the intruder has reached the node"}[?g].orValue(g + " still lets traffic through")), "none"),
+    "ja": listed(vars.gaps.map(g, {"hostNetwork": "ノードのネットワークを共有", "hostPID": "ノードのプロセスを参照可能",
+    "hostIPC": "ノードとメモリを共有", "hostPath": "ノードのファイルをマウント", "privileged": "特権コンテナ",
+    "escaped": "侵入者がノードに到達済み"}[?g].orValue(g + " が通信を許可")), "なし")}
   secrets: >-
     distinct((flatten(steps.spec.containers.map(c, c.secrets)) + steps.spec.volumes.map(v, v.?secret.?secretName.orValue(""))
     + flatten(steps.spec.volumes.map(v, v.?projected.?sources.orValue([]).map(s, s.?secret.?name.orValue("")))))
     .map(name, string(name)).filter(name, name != "")).join(", ")
-  roles: >-                               # "?" stands for what could not be read
-    distinct([steps.irsa.roleArn.orValue("?")] + steps.podIdentity.arns.orValue(["?"]) + steps.roles.names.orValue(["?"])
-    + steps.clusterRoles.names.orValue(["?"])).filter(name, name != "").join(", ")
+  roles: vars.roles.join(", ")
+  rolesInWords: >-
+    {"en": listed(vars.roles.filter(r, r != "?") + ("?" in vars.roles ? ["perhaps some that could not be read"] : []), "none"),
+    "ja": listed(vars.roles.filter(r, r != "?") + ("?" in vars.roles ? ["一部は参照できず不明"] : []), "なし")}

@@ -16,18 +16,18 @@ parameters.percent: 現在の値に対する新しい値の割合（%）
 parameters.full: 容量不足と見なす使用率（%）
 disk.title: 使用率を確認
 supported.message: ${params.volume} は EBS CSI ドライバーのボリュームではありません（「${steps.disk.id}」）。手作業で空きを作ってください。
-roomy.message: ${params.volume} の使用率は ${vars.used} % で、余裕があります。
+roomy.message: ${params.volume} の使用率は ${vars.used.ja} で、余裕があります。
 settled.message: ${params.volume} はすでに拡張中です。進まない場合は PVC のイベントと CSI ドライバーを確認してください。
 expandable.message: >-
-  ${params.volume} の使用率は ${vars.used} % です。StorageClass「${vars.claim.storageClass}」に allowVolumeExpansion
+  ${params.volume} の使用率は ${vars.used.ja} です。StorageClass「${vars.claim.storageClass}」に allowVolumeExpansion
   を設定してください。
 bounded.message: ${vars.newGi}Gi はこのランブックの上限 16 TiB を超えます。percent を下げてください。
 finding.message: >-
-  ${params.volume}（${steps.disk.id}、${vars.oldGi}Gi）の容量または inode の使用率は ${vars.used} %
+  ${params.volume}（${steps.disk.id}、${vars.oldGi}Gi）の容量または inode の使用率は ${vars.used.ja}
   です。実行するとスナップショットを取得し、${vars.newGi}Gi
   に拡張します。次の変更まで数時間かかることがあるため、増加の原因と速さを確認してください。
 grow.gate: >-
-  ${params.volume} の使用率は ${vars.used} % です。${vars.oldGi}Gi から ${vars.newGi}Gi に拡張しますか？
+  ${params.volume} の使用率は ${vars.used.ja} です。${vars.oldGi}Gi から ${vars.newGi}Gi に拡張しますか？
   後から縮小はできません。
 resize.title: PVC を拡張
 resize.undo: ボリュームは縮小できません。

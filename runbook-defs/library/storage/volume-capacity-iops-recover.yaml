@@ -65,10 +65,12 @@ steps:
           claim: steps.disk.claim
           oldGi: steps.disk.claim.capacityBytes / 1073741824
           newGi: (steps.disk.claim.capacityBytes * params.percent / 1073741824 + 99) / 100
-          used: 'steps.disk.percent < 0 ? "?" : string(steps.disk.percent)'
+          used: >-
+            steps.disk.percent < 0 ? {"en": "perhaps full (Prometheus has no figure)", "ja": "不明（Prometheus に値なし）"}
+            : {"en": string(steps.disk.percent) + " % full", "ja": string(steps.disk.percent) + " %"}
       - id: roomy
         when: steps.disk.percent >= 0 && steps.disk.percent < params.full
-        finish: { outcome: no-action, message: "${params.volume} is only ${vars.used} % full." }
+        finish: { outcome: no-action, message: "${params.volume} is only ${vars.used.en}." }
       - id: settled
         assert: vars.claim.requestedBytes <= vars.claim.capacityBytes
         message: ${params.volume} is being resized already. If that is stuck, look at the claim's events and the CSI driver.
@@ -78,7 +80,7 @@ steps:
         keep: { growing: "result.items.filter(c, c.?allowVolumeExpansion.orValue(false)).map(c, c.metadata.name)" }
       - id: expandable
         assert: vars.claim.storageClass in steps.classes.growing
-        message: ${params.volume} is ${vars.used} % full. Set allowVolumeExpansion on the StorageClass "${vars.claim.storageClass}".
+        message: ${params.volume} is ${vars.used.en}. Set allowVolumeExpansion on the StorageClass "${vars.claim.storageClass}".
       - id: bounded
         assert: vars.newGi <= 16384
         message: ${vars.newGi}Gi is more than the 16 TiB that this runbook grows to. Choose a lower percent.
@@ -87,11 +89,11 @@ steps:
         finish:
           outcome: done
           message: >-
-            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used} % full, in bytes or inodes. It would take a
+            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used.en}, in bytes or inodes. It would take a
             snapshot and grow it to ${vars.newGi}Gi. Look at what fills it and how fast: the next change may have to wait for hours.
       - id: grow
         title: Take a snapshot and grow the volume
-        gate: ${params.volume} is ${vars.used} % full. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.
+        gate: ${params.volume} is ${vars.used.en}. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.
         guards:
           - volume-modifiable: { id: "${steps.disk.id}" }
         steps:

@@ -21,37 +21,38 @@ assert-2.message: >-
 before.title: 更新前から停止している Deployment を確認
 finding.message: >-
   ${target.name} は ${steps.cluster.version} です。
-  ${vars.version} への阻害要因: [${vars.obstacles}]。
-  阻害要因がなければ、コントロールプレーン、アドオン [${vars.addons}]、ノードグループ [${vars.groups.join(", ")}] を更新します。
-  EKS の警告 [${steps.audit.warnings.join(", ")}]、独自に導入したコントローラー、EKS が AMI を提供しないグループ [${steps.audit.groupsByHand.join(", ")}] を確認してください。
-  停止中の Deployment: [${vars.down}]。
+  ${vars.version} への阻害要因: ${listed(vars.reported + steps.audit.obstaclesInWords.ja, "なし")}。
+  阻害要因がなければ、コントロールプレーン、アドオン（${listed(vars.addons, "対象なし")}）、ノードグループ（${listed(vars.groups, "対象なし")}）を更新します。
+  EKS の警告: ${listed(steps.audit.warnings, "なし")}。EKS が AMI を提供しないグループ: ${listed(steps.audit.groupsByHand, "なし")}。
+  独自に導入したコントローラーを確認してください。
+  停止中の Deployment: ${listed(vars.down, "なし")}。
 assert-3.message: 更新するには version と、取得済みの backup を指定してください。
-assert-4.message: '先に阻害要因を解消してください: ${vars.obstacles}。'
+assert-4.message: '先に阻害要因を解消してください: ${(vars.reported + steps.audit.obstaclesInWords.ja).join(", ")}。'
 controlPlane.title: コントロールプレーンを ${vars.version} に更新
 controlPlane.gate: >-
   ${target.name} を ${steps.cluster.version} から ${vars.version} に更新しますか？
   バックアップ: ${params.backup}。
-  EKS の警告: [${steps.audit.warnings.join(", ")}]。
-  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+  EKS の警告: ${listed(steps.audit.warnings, "なし")}。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment（${listed(vars.down, "なし")}）は確認の対象外です。
 controlPlane.undo: 7 日以内で EKS のチェックに通れば、手動でロールバックできます。先にノードを戻します。
 addons.title: アドオンを更新
 addons.gate: >-
   ${vars.addons} に更新しますか？クラスター内で変更した設定は保持します。
-  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment（${listed(vars.down, "なし")}）は確認の対象外です。
 update.title: ${addon.name} を ${addon.to} に更新
 update.undo: 旧バージョンは新しいコントロールプレーンに適合しません。
 soak.title: Pod の過半数を失う Deployment が増えないことを確認
 replace.title: ${group} のノードを入れ替え
 replace.gate: >-
   ${group} の全ノードをドレインし、${vars.version} に入れ替えますか？
-  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment（${listed(vars.down, "なし")}）は確認の対象外です。
 replace.undo: 旧ノードは戻せません。
 recovered.title: 新しいノードで Deployment が稼働するまで確認
 left.title: 目標のバージョンでないノードを確認
 finish-1.message: >-
   ${target.name} は ${vars.version} になりました。
   手動で入れ替えるノードは残り ${steps.left.count} 台です。
-  StatefulSet、DaemonSet、この実行の前から停止している Deployment [${vars.down}] は確認の対象外です。
+  StatefulSet、DaemonSet、この実行の前から停止している Deployment（${listed(vars.down, "なし")}）は確認の対象外です。
   コントロールプレーンは更新から 7 日以内なら 1 バージョン戻せます。
   条件は、クラスターが ACTIVE で、ノードとアドオンが旧バージョンに適合し、ロールバックのインサイトに問題がないことです。
   旧バージョンはサポート期間内に限られ、延長サポート中ならアップグレードポリシー EXTENDED が必要です。

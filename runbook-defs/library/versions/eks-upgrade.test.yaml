@@ -23,7 +23,7 @@ given:
 cases:
   - name: diagnose lists only what needs an update and changes nothing
     mode: diagnose
-    expect: { outcome: done, ran: [], asked: [], message: "[kube-proxy v1.34.0] and the node groups [workers]" }
+    expect: { outcome: done, ran: [], asked: [], message: "(kube-proxy v1.34.0) and the node groups (workers)" }
   - name: control plane, add-ons and nodes are updated in this order
     answers: { left: { items: [ { kubeletMinor: 33 }, { kubeletMinor: 34 } ] } }
     people:
@@ -41,7 +41,7 @@ cases:
     people:
       - { at: groups.0/replace, by: hanako, approve: true }
       - { at: groups.0/replace, by: taro, approve: true }
-    expect: { outcome: done, ran: [groups.0/replace], message: "down before this run [shop/api]" }
+    expect: { outcome: done, ran: [groups.0/replace], message: "down before this run (shop/api)" }
   - name: no version is skipped
     params: { version: "1.35" }
     expect: { outcome: refused, ran: [], message: the next is 1.34 }
@@ -56,8 +56,8 @@ cases:
       outcome: refused
       ran: []
       message: >-
-        Removed APIs, subnet-1 (availableIpAddressCount < 5), kubelet v1.30.1,
-        PodDisruptionBudget shop/db (disruptionsAllowed = 0), coredns v1.12.9
+        Removed APIs, subnet-1 has fewer than 5 free addresses, kubelet v1.30.1 is too old,
+        PodDisruptionBudget shop/db allows no eviction, coredns v1.12.9
   - name: nodes that are down stop it
     answers: { nodes-mostly-ready/nodes: { items: [ {}, {}, { ready: true } ] }, addonNames: {}, groupNames: {} }
     people:

@@ -34,7 +34,7 @@ preflight:
       version: result.cluster.version
       next: '"1." + string(int(result.cluster.version.split(".")[1]) + 1)'
       subnets: result.cluster.resourcesVpcConfig.subnetIds
-      issues: result.cluster.health.issues.map(i, i.code) + [result.cluster.status].filter(s, s != "ACTIVE")
+      issues: result.cluster.health.issues.map(i, i.code) + [result.cluster.status].filter(s, s != "ACTIVE").map(s, target.eks + " " + s)
   - set: { version: params.version.orValue(steps.cluster.next) }
   - assert: vars.version in [steps.cluster.version, steps.cluster.next]
     message: ${target.name} has ${steps.cluster.version}, so the next is ${steps.cluster.next} and not ${vars.version}.
@@ -57,21 +57,21 @@ decide:
       down: >-
         chunks(steps.before.names, [10])[?0].orValue([]).join(", ")
         + (size(steps.before.names) > 10 ? " +" + string(size(steps.before.names) - 10) : "")
-      obstacles: (steps.cluster.issues + steps.audit.insightErrors + steps.audit.obstacles).join(", ")
+      reported: steps.cluster.issues + steps.audit.insightErrors
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${target.name} has ${steps.cluster.version}. Obstacles to ${vars.version}: [${vars.obstacles}]. Without any it
-        would update the control plane, the add-ons [${vars.addons}] and the node groups [${vars.groups.join(", ")}].
-        Look at the warnings of EKS [${steps.audit.warnings.join(", ")}], at controllers that you installed yourself,
-        and at the groups that EKS has no image for [${steps.audit.groupsByHand.join(", ")}].
-        Deployments that are down: [${vars.down}].
+        ${target.name} has ${steps.cluster.version}. Obstacles to ${vars.version}: ${listed(vars.reported + steps.audit.obstaclesInWords.en, "none")}. Without any it
+        would update the control plane, the add-ons (${listed(vars.addons, "none needs it")}) and the node groups (${listed(vars.groups, "none needs it")}).
+        Warnings of EKS: ${listed(steps.audit.warnings, "none")}. Groups that EKS has no image for:
+        ${listed(steps.audit.groupsByHand, "none")}. Look at the controllers that you installed yourself.
+        Deployments that are down: ${listed(vars.down, "none")}.
   - assert: params.version.hasValue() && params.backup != ""    # so that a second start is no second upgrade
     message: To upgrade, give "version" and name the "backup" that you made.
-  - assert: vars.obstacles == ""
-    message: "Remove these obstacles first: ${vars.obstacles}."
+  - assert: size(vars.reported + steps.audit.obstacles) == 0
+    message: 'Remove these obstacles first: ${(vars.reported + steps.audit.obstaclesInWords.en).join(", ")}.'
 
 act:
   - guards: [nodes-mostly-ready, no-production-fire]    # read anew before each update
@@ -81,8 +81,8 @@ act:
         when: steps.cluster.version != vars.version
         gate: >-
           Upgrade ${target.name} from ${steps.cluster.version} to ${vars.version}? Backup: ${params.backup}.
-          Warnings of EKS: [${steps.audit.warnings.join(", ")}].
-          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
+          Warnings of EKS: ${listed(steps.audit.warnings, "none")}.
+          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
         action: aws.eks.update-cluster
         with: { cluster: "${target.eks}", version: "${vars.version}" }
         undo: { none: "Only a person can roll back: within seven days, nodes first, and if the checks of EKS pass." }
@@ -91,7 +91,7 @@ act:
         when: size(steps.audit.addons) > 0
         gate: >-
           Update ${vars.addons}? Settings that were changed in the cluster are kept.
-          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
+          Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
         foreach: { in: steps.audit.addons, as: addon }
         steps:
           - id: update
@@ -116,7 +116,7 @@ act:
             title: Replace the nodes of ${group}
             gate: >-
               Drain and replace all nodes of ${group} with ${vars.version}?
-              Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
+              Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
             action: aws.eks.update-nodegroup
             with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${vars.version}" }
             undo: { none: The old nodes are gone. }
@@ -138,7 +138,7 @@ verify:
       outcome: done
       message: >-
         ${target.name} has ${vars.version}. Nodes that are left for you to replace: ${steps.left.count}.
-        Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run [${vars.down}].
+        Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
         EKS can roll the control plane back one version within seven days of its update, if the cluster is ACTIVE, nodes
         and add-ons fit the old version again, and the rollback insights pass. The old version must still be supported;
         in extended support it needs the upgrade policy EXTENDED.

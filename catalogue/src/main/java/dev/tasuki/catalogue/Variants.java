@@ -29,10 +29,23 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
    * @param input the constant input that says that this is one, such as {@code apiVersion}
    * @param otherwise what to write for a value that is not listed, such as {@code for a custom
    *     resource add "apiVersion"}
-   * @param variant by the values of {@code by} and {@code input}
+   * @param variant by the values of {@code by} and {@code input}, and of {@code also} where given
+   * @param also inputs that may be left out
    */
   public record Open(
-      String input, String otherwise, Function<SortedMap<String, String>, Variant> variant) {}
+      String input,
+      String otherwise,
+      Function<SortedMap<String, String>, Variant> variant,
+      List<String> also) {
+    public Open {
+      also = List.copyOf(also);
+    }
+
+    public Open(
+        String input, String otherwise, Function<SortedMap<String, String>, Variant> variant) {
+      this(input, otherwise, variant, List.of());
+    }
+  }
 
   /** No constant input decides anything. */
   public static Variants none() {
@@ -124,6 +137,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
       }
       chosen.put(input, value.get());
     }
+    other.also().forEach(input -> given(with, input).ifPresent(value -> chosen.put(input, value)));
     return contract.facts(other.variant().apply(chosen));
   }
 

@@ -2,8 +2,12 @@ package dev.tasuki.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +40,19 @@ final class ReviewedKindsTest {
   })
   void whatNobodyReviewedIsDangerous(String apiVersion, String kind, String verb) {
     assertThat(ReviewedKinds.risk(apiVersion, kind, verb)).isEqualTo(Risk.DANGEROUS);
+  }
+
+  @Test
+  void aPatchOfASubresourceNeedsTheRightToChangeOnlyThat() {
+    Map<String, String> with =
+        Map.of("apiVersion", "argoproj.io/v1alpha1", "kind", "Rollout", "subresource", "status");
+
+    ContractFacts facts = (ContractFacts) PatchObject.CONTRACT.choose(new TreeMap<>(with));
+
+    assertThat(facts.permissions())
+        .containsExactlyInAnyOrder(
+            new Permission.Rbac("argoproj.io", "rollouts", List.of("get")),
+            new Permission.Rbac("argoproj.io", "rollouts/status", List.of("get", "patch")));
   }
 
   @Test

@@ -61,6 +61,16 @@ final class ShippedFilesTest {
     }
   }
 
+  /** An empty list would be shown as {@code []}. {@code listed(…, "none")} says it in a word. */
+  @Test
+  void noTextShowsBracketsOrAQuestionMarkInPlaceOfWords() {
+    for (SourceText file : ShippedFiles.all()) {
+      assertThat(file.content().lines())
+          .as(file.file())
+          .noneMatch(line -> line.contains("[${") || line.contains("orValue(\"?\")}"));
+    }
+  }
+
   @Test
   void noTwoHaveTheSameTenLines() {
     Map<List<String>, String> seen = new HashMap<>();

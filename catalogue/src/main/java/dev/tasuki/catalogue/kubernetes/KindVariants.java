@@ -13,6 +13,7 @@ import java.util.SortedMap;
 final class KindVariants {
   private static final String KIND = "kind";
   private static final String API_VERSION = "apiVersion";
+  private static final String SUBRESOURCE = "subresource";
   private static final String OTHERWISE =
       "for a custom resource write its \"apiVersion\" too, such as karpenter.sh/v1";
   private static final String ITEMS =
@@ -77,7 +78,8 @@ final class KindVariants {
                     ReviewedKinds.risk(
                         constants.getOrDefault(API_VERSION, ""),
                         constants.getOrDefault(KIND, ""),
-                        action)));
+                        action)),
+        List.of(SUBRESOURCE));
   }
 
   private static Variant open(SortedMap<String, String> constants, String... verbs) {
@@ -85,9 +87,14 @@ final class KindVariants {
     String kind = constants.getOrDefault(KIND, "");
     String resource =
         ReviewedKinds.find(version, kind).map(ReviewedKind::resource).orElse(plural(kind));
-    return Variant.when(KIND, kind)
-        .and(API_VERSION, version)
-        .permissions(rule(ReviewedKind.group(version), resource, verbs));
+    String group = ReviewedKind.group(version);
+    Variant variant = Variant.when(KIND, kind).and(API_VERSION, version);
+    String part = constants.getOrDefault(SUBRESOURCE, "");
+    // A template is known only in the run.
+    return part.matches("[a-z]+")
+        ? variant.permissions(
+            rule(group, resource, "get"), rule(group, resource + "/" + part, verbs))
+        : variant.permissions(rule(group, resource, verbs));
   }
 
   /** As almost every resource is named after its kind. */

@@ -79,7 +79,7 @@ public final class PatchObject {
           Map<String, Object> patch,
       @Describe(
               value =
-                  "The subresource to patch; empty for the object itself. Tasuki needs the right to get and patch it, too, such as `deployments/scale`.",
+                  "The subresource to patch; empty for the object itself. Tasuki needs the right to get and patch it, too, such as `deployments/scale`; `tasuki permissions` gives that only beside `apiVersion`.",
               example = "status")
           @Preset("")
           @Bounds(pattern = "(status|scale|resize)?")

@@ -29,7 +29,7 @@ alert:
     eventTime: ${now}
     userIdentity: { arn: "arn:aws:iam::123456789012:user/mallory" }
     requestParameters: { name: main-$ROUND }
-finding: [trail-stopped, mallory]
+finding: [the trail is stopped, mallory]
 kill-at: cloudtrail:StartLogging
 repeats: ["cloudtrail:StartLogging"]
 mended: [vars.trail.IsLogging]

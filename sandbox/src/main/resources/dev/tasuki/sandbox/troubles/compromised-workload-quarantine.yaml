@@ -27,7 +27,7 @@ alert:
   name: Drop and execute new binary in container
   cluster: prod-a
   labels: { namespace: breach-$ROUND, pod: "${vars.pod}" }
-finding: ["Secrets [orders-db]", leaving 1 Ready]
+finding: ["Its Secrets: orders-db.", leaving 1 Ready]
 kill-at: patch pods
 mended:
   - vars.pods.items.exists(p, p.metadata.name == vars.pod && p.metadata.labels == vars.policies.items[0].spec.podSelector.matchLabels)

@@ -16,7 +16,7 @@ aws:
 watch:
   key: { resource: keys/shop }
 alert: { name: KubeAPIErrorBudgetBurn, labels: { round: "$ROUND" } }
-finding: [PendingDeletion]
+finding: [is scheduled for deletion]
 params: { steady: 5s }
 kill-at: kms:CancelKeyDeletion
 mended: ['vars.key.KeyState == "Enabled"']

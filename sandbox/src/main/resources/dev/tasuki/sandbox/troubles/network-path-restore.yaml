@@ -25,7 +25,7 @@ alert:
     eventName: RevokeSecurityGroupIngress
     eventTime: ${now}
     requestParameters: { groupId: "${vars.groups.SecurityGroups[0].GroupId}" }
-finding: ["[in tcp 5432 5432 10.0.0.0/16]"]
+finding: [has lost TCP 5432 from 10.0.0.0/16]
 params: { host: 127.0.0.1, port: $WEB_PORT }
 kill-at: ec2:AuthorizeSecurityGroupIngress
 mended:

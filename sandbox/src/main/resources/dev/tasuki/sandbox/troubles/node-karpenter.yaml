@@ -23,5 +23,5 @@ controllers:
     patch: { metadata: { finalizers: null } }
     then: [{ delete: /api/v1/nodes/karpenter-$ROUND }]
 params: { node: karpenter-$ROUND, patience: 5s }
-finding: [(karpenter), Ready=Unknown]
+finding: [(Karpenter), its kubelet has stopped reporting]
 mended: [size(vars.claim) == 0, size(vars.node) == 0]

@@ -8,7 +8,7 @@ watch:
 arrange:
   - set: { node: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items) }
 alert: { name: KubeNodeReadinessFlapping, labels: { node: "${vars.node}" } }
-finding: [1 new node first]
+finding: [start a new node first]
 params: { steady: 5s }
 kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
 mended:

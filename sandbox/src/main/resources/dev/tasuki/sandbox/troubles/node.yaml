@@ -6,7 +6,7 @@ watch:
   pods: /api/v1/namespaces/shop/pods?labelSelector=app%3Dweb
   nodes: /api/v1/nodes
 arrange:
-  - set: { node: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items),
+  - set: { node: "vars.pods.items[0].spec.nodeName", new: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items),
            old: "vars.nodes.items.map(n, n.metadata.name)" }
   - patch: /api/v1/nodes/${vars.node}
     with: { metadata: { annotations: { tasuki.dev/ill: "true" }, labels: { eks.amazonaws.com/nodegroup: web } } }
@@ -25,5 +25,12 @@ kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
 mended:
   - vars.nodes.items.all(n, n.metadata.name != vars.node) && size(vars.nodes.items) == vars.count
   - vars.pods.items.all(p, p.status.phase == "Running" && p.spec.nodeName != vars.node)
-afterwards:
-  - { patch: "/api/v1/nodes/${vars.new}", with: { metadata: { labels: { eks.amazonaws.com/nodegroup: null } } } }
+undo:
+  at: patch nodes
+  restores:
+    - vars.nodes.items.map(n, [n.metadata.name, n.spec.?unschedulable.orValue(false), n.metadata.?annotations.orValue({})])
+afterwards:                               # the new node, or after an undo the ill one
+  - patch: /api/v1/nodes/${vars.new}
+    with: { metadata: { annotations: { tasuki.dev/ill: null }, labels: { eks.amazonaws.com/nodegroup: null } } }
+  - patch: /api/v1/nodes/${vars.new}/status
+    with: { status: { conditions: [{ type: Ready, status: "True", reason: KubeletReady, lastTransitionTime: "${now}" }] } }

@@ -7,7 +7,7 @@ aws:                                      # moto cannot move messages
   resources:
     queues:
       pay: { QueueArn: "arn:aws:sqs:ap-northeast-1:123456789012:pay", ApproximateNumberOfMessages: "340", MessageRetentionPeriod: "345600" }
-      pay-dlq: { QueueArn: "arn:aws:sqs:ap-northeast-1:123456789012:pay-dlq", ApproximateNumberOfMessages: "12", MessageRetentionPeriod: "345600" }
+      pay-dlq: { QueueArn: "arn:aws:sqs:ap-northeast-1:123456789012:pay-dlq", ApproximateNumberOfMessages: "120", MessageRetentionPeriod: "345600" }
     consumers:
       pay: { UUID: 11111111-1111-1111-1111-111111111111, State: Enabled, rested: false }
   answers:
@@ -30,7 +30,14 @@ aws:                                      # moto cannot move messages
       when: { QueueUrl: "https://sqs.example/123456789012/pay-dlq" }
       resource: queues/pay-dlq
       set: { MessageRetentionPeriod: "${request.Attributes.MessageRetentionPeriod}" }
+    - { operation: "sqs:StartMessageMoveTask", when: { MaxNumberOfMessagesPerSecond: 1 }, resource: queues/pay-dlq,
+        set: { ApproximateNumberOfMessages: "110", Trial: RUNNING }, answer: { TaskHandle: trial } }
+    - { operation: "sqs:CancelMessageMoveTask", resource: queues/pay-dlq, set: { Trial: CANCELLED }, answer: {} }
     - { operation: "sqs:StartMessageMoveTask", resource: queues/pay-dlq, set: { ApproximateNumberOfMessages: "0" }, answer: { TaskHandle: move-1 } }
+    - operation: sqs:ListMessageMoveTasks
+      resource: queues/pay-dlq
+      while: { ApproximateNumberOfMessages: "110" }
+      answer: { Results: [{ Status: "${resource.Trial}", TaskHandle: trial, MaxNumberOfMessagesPerSecond: 1, ApproximateNumberOfMessagesMoved: 10 }] }
     - operation: sqs:ListMessageMoveTasks
       resource: queues/pay-dlq
       while: { ApproximateNumberOfMessages: "0" }
@@ -51,12 +58,12 @@ alert:
   account: "123456789012"
   region: ap-northeast-1
   labels: { namespace: AWS/SQS, metric: ApproximateNumberOfMessagesVisible, QueueName: pay-dlq }
-finding: [HTTP 503, 12 dead letters, expire after 96 hours]
+finding: [HTTP 503, 120 dead letters, expire after 96 hours]
 params: { steady: 5s }
 kill-at: sqs:StartMessageMoveTask
 mended:
   - vars.consumer.rested && vars.consumer.State == "Enabled"
-  - vars.queue.MessageRetentionPeriod == "1209600" && vars.dead.ApproximateNumberOfMessages == "0"
+  - vars.queue.MessageRetentionPeriod == "1209600" && vars.dead.ApproximateNumberOfMessages == "0" && vars.dead.Trial == "CANCELLED"
 undo:
   at: lambda:UpdateEventSourceMapping
   restores:

@@ -27,6 +27,10 @@ final class GuardDutySource implements AlertSource {
     // An attack sequence has no resource of its own.
     PostedJson sequence = finding.at("/service/detection/sequence");
     Optional<PostedJson> actor = onlyUser(sequence, account);
+    Optional<PostedJson> pod =
+        sequence.items("/resources").stream()
+            .filter(one -> one.text("/data/kubernetesWorkload/type").matches("(?i)pods?"))
+            .findFirst();
     Stream<String> own =
         Stream.of(
                 "/eksClusterDetails/arn",
@@ -70,6 +74,9 @@ final class GuardDutySource implements AlertSource {
         .label("workload", workload.text("/name"))
         .label("workloadKind", workload.text("/type"))
         .label("pod", workload.text("/type").matches("(?i)pods?") ? workload.text("/name") : "")
+        .label(
+            "namespace", pod.map(one -> one.text("/data/kubernetesWorkload/namespace")).orElse(""))
+        .label("pod", pod.map(one -> one.text("/name")).orElse(""))
         .annotation("summary", finding.text("/title"))
         .annotation("description", finding.text("/description"))
         .detail(finding);

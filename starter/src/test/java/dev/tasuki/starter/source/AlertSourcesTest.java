@@ -166,7 +166,8 @@ final class AlertSourcesTest {
           {"user": {"name": "aiko", "type": "IAMUser", "account": {"uid": "222222222222"}}} |
           {"user": {"name": "ben", "type": "IAMUser"}}                                   |
           """)
-  void anAttackSequenceNamesItsClusterAndItsOnlyUser(String secondActor, @Nullable String user) {
+  void anAttackSequenceNamesItsClusterItsFirstPodAndItsOnlyUser(
+      String secondActor, @Nullable String user) {
     String cluster = "arn:aws:eks:eu-west-1:123456789012:cluster/shop";
     ObjectNode event = Json.read(sample("guardduty"), ObjectNode.class);
     event.withObject("/detail").putObject("resource").put("resourceType", "AttackSequence");
@@ -177,7 +178,9 @@ final class AlertSourcesTest {
             Json.read(
                 """
                 {"actors": [{"user": {"name": "aiko", "type": "IAMUser"}}, %s],
-                 "resources": [{"uid": "i-1"}, {"uid": "%s"}]}
+                 "resources": [{"uid": "i-1"}, {"uid": "%s"},
+                  {"uid": "u1", "name": "web", "data": {"kubernetesWorkload": {"namespace": "blog", "type": "DEPLOYMENTS"}}},
+                  {"uid": "u2", "name": "miner", "data": {"kubernetesWorkload": {"namespace": "shop", "type": "PODS"}}}]}
                 """
                     .formatted(secondActor, cluster),
                 ObjectNode.class));
@@ -187,7 +190,8 @@ final class AlertSourcesTest {
     assertThat(alert.labels().get("userName")).isEqualTo(user);
     assertThat(alert.labels().get("userType")).isEqualTo(user == null ? null : "IAMUser");
     assertThat(alert.place().cluster()).isEqualTo(cluster);
-    assertThat(alert.place().resources()).containsExactly("i-1", cluster);
+    assertThat(alert.place().resources()).containsExactly("i-1", cluster, "u1", "u2");
+    assertThat(alert.labels()).containsEntry("namespace", "shop").containsEntry("pod", "miner");
   }
 
   @ParameterizedTest

@@ -1,0 +1,109 @@
+runbook: argo-rollout-abort
+title: Abort a bad canary or blue-green update of Argo Rollouts
+category: ci-cd
+owner: "@platform-sre"
+summary: >-
+  Once people agree, aborts the update, so that Argo Rollouts sends all traffic to the stable version again. The Rollout
+  keeps the bad template and stays Degraded until you revert that in Git. An undo lets the update begin anew.
+  An update that is fully promoted cannot be aborted, and is left to a person.
+symptoms: [canary returns errors, Argo Rollout is paused on a bad version, blue-green preview is broken]
+target: cluster
+max-duration: 45m
+lock: workload/${params.namespace}/Rollout/${params.rollout}
+premise:                                  # checked again after approval; if false, the run ends
+  - canary-still-out: { namespace: "${params.namespace}", rollout: "${params.rollout}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  rollout: { type: name, description: Name of the Rollout }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the stable version must have all its pods }
+
+preflight:
+  - id: rollout
+    title: Read the Rollout
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
+    keep:
+      uid: string(result.?metadata.?uid.orValue(""))
+      wanted: int(result.?spec.?replicas.orValue(1))
+      updated: int(result.?status.?updatedReplicas.orValue(0))
+      fresh: string(result.?status.?currentPodHash.orValue(""))
+      stable: string(result.?status.?stableRS.orValue(""))
+      aborted: result.?status.?abort.orValue(false) == true
+      images: result.?spec.?template.?spec.?containers.orValue([]).map(c, string(c.image))
+
+decide:
+  - id: aborted
+    when: steps.rollout.aborted
+    finish: { outcome: no-action, message: "The update of ${params.rollout} is aborted already. Revert the release in Git." }
+  - id: promoted
+    when: steps.rollout.stable in ["", steps.rollout.fresh]
+    finish:
+      outcome: handed-over
+      message: >-
+        ${params.rollout} has no update under way, or no stable version to return to. Revert the release in Git, or use
+        "kubectl argo rollouts undo".
+  - id: stable
+    title: Is the stable version still there?
+    action: kubernetes.list
+    with: { kind: ReplicaSet, namespace: "${params.namespace}", selector: "rollouts-pod-template-hash=${steps.rollout.stable}" }
+    keep: { ready: 'result.items.filter(s, s.owner == "Rollout/" + params.rollout).map(s, s.readyReplicas)' }
+  - id: kept
+    assert: size(steps.stable.ready) == 1
+    message: The ReplicaSet of the stable version of ${params.rollout} is gone. Revert the release in Git.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${params.rollout} runs ${steps.rollout.updated} pods of the new version (${listed(steps.rollout.images, "of a workloadRef")}), and
+        ${steps.stable.ready[0]} Ready pods of the stable one, of ${steps.rollout.wanted} wanted. It would abort the update.
+        Look at its AnalysisRuns, and at whether the new version has migrated data.
+
+protect:
+  - id: before
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
+    evidence: The Rollout before the abort
+    keep: { uid: 'string(result.?metadata.?uid.orValue(""))' }
+    on-failure: continue                  # an installation may have no store for evidence
+
+act:
+  - id: abort
+    title: Abort the update
+    gate: >-
+      Abort the update of ${params.rollout}? All traffic goes back to the stable version, which has
+      ${steps.stable.ready[0]} Ready pods of ${steps.rollout.wanted} wanted.
+    guards:
+      - canary-still-out: { namespace: "${params.namespace}", rollout: "${params.rollout}", version: "${steps.rollout.fresh}" }
+    action: kubernetes.patch
+    with:
+      { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}",
+        uid: "${steps.rollout.uid}", subresource: status, patch: { status: { abort: true } } }
+    undo:
+      - id: resume
+        title: Let the update begin anew
+        action: kubernetes.patch
+        with:
+          { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}",
+            uid: "${steps.rollout.uid}", subresource: status, patch: { status: { abort: false } } }
+
+verify:
+  - id: serves
+    title: The stable version has all its pods
+    action: kubernetes.list
+    with: { kind: ReplicaSet, namespace: "${params.namespace}", selector: "rollouts-pod-template-hash=${steps.rollout.stable}" }
+    keep: { sets: 'result.items.filter(s, s.owner == "Rollout/" + params.rollout && s.readyReplicas >= max([1, s.replicas])).map(s, s.name)' }
+    until: size(result.sets) == 1
+    every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
+    stable: ${params.steady}
+    within: ${params.steady + duration("15m")}
+  - id: seen
+    title: Argo Rollouts has carried the abort out
+    action: kubernetes.get
+    with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
+    keep: { aborted: 'result.?status.?abortedAt.hasValue() && result.?status.?abort.orValue(false) == true' }
+    until: result.aborted
+    every: 5s
+    within: 5m
+  - id: back
+    finish: { outcome: done, message: "The stable version of ${params.rollout} serves again. Revert the release in Git." }

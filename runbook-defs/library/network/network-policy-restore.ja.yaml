@@ -1,0 +1,40 @@
+texts: ja
+title: NetworkPolicy の復元、または通信を遮断する新しいポリシーの削除
+summary: >-
+  Kubernetes はポリシーの履歴を持ちません。saved に Git やバックアップの spec を渡すと、指定したポリシーをその内容に戻します。
+  渡さない場合は、指定したポリシー、指定がなければ直近 2 時間で最新のポリシーを削除します。どちらも承認が必要で、切り戻すと元の状態に戻ります。
+  隔離用のポリシーと Argo CD・Flux の管理下のものは変更しません。実際の通信は確認しません。
+symptoms.1: 変更後に Pod 間で通信できない
+symptoms.2: 全拒否のポリシーが追加された
+symptoms.3: NetworkPolicy が削除・編集された
+parameters.namespace: Pod または通信相手の Namespace
+parameters.policy: ポリシー名。空なら最新のもの
+parameters.saved: 正しい spec の JSON（yq -o=json .spec FILE など）。空ならポリシーを削除
+parameters.recent: この時間内に作成されたポリシーを原因の候補とする
+parameters.steady: 元に戻されないことを確認する時間
+whose.message: saved の spec がどのポリシーのものか、policy に指定してください。
+noQuarantine.message: ${params.policy} は侵害された Pod を隔離しています。代わりに、作成した実行を切り戻してください。
+well.message: >-
+  ${params.namespace} に、新しいポリシーや saved と異なるポリシーはありません。現在のポリシー: ${listed(steps.policies.names, "なし")}。
+  編集や削除が原因なら policy と saved を指定してください。それ以外は通信相手の Namespace とセキュリティグループを確認してください。
+one.message: ${steps.policies.found.map(p, string(p.metadata.name)).join("、")} は同時に作成されました。1 つを policy に指定してください。
+gitOps.message: ${vars.name} は Argo CD か Flux の管理下です。Git で revert してください。
+notWideOpen.message: saved の spec は 80 と 443 以外のポートをインターネット全体に開放します。意図したものなら手作業で適用してください。
+finding.message: >-
+  ${vars.name} ${size(vars.was) == 0 ? "は存在しません" : params.saved != "" ? "は saved の spec と異なります"
+  : "が通信を制限しています。作成日時: " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}。
+  実行すると${params.saved == "" ? "削除します" : " saved の spec に戻します"}。
+  ${params.namespace} のポリシー: ${listed(steps.policies.names, "なし")}。意図的な遮断でないか確認してください。
+before.evidence: 変更前のポリシー
+remove.title: ${vars.name} を削除
+remove.gate: >-
+  ${params.namespace} の NetworkPolicy ${vars.name} を削除しますか？
+  他のポリシーの対象でない Pod はすべての通信が許可されます。他のポリシーの対象の Pod は、このポリシーによる許可を失います。
+recreate.title: ポリシーを再作成（アノテーションは除く）
+put.title: ${vars.name} を saved の spec に戻す
+put.gate: ${params.namespace} の NetworkPolicy ${vars.name} を saved の spec に戻しますか？
+setBack.title: ポリシーを実行前の spec に戻す
+takeOut.title: 復元したポリシーを削除
+stays.title: 元に戻されないことを確認
+restored.message: >-
+  ${vars.name} を${params.saved == "" ? "削除しました" : " saved の内容に戻しました"}。実際の通信は未確認です。通信を確認し、ポリシーの管理元も修正してください。

@@ -1,0 +1,59 @@
+test: network-policy-restore
+given:
+  params: { namespace: shop, steady: 5s }
+  answers:
+    all:
+      items:
+        - { metadata: { name: api, uid: u1, creationTimestamp: "2025-06-01T00:00:00Z" }, spec: { podSelector: {}, egress: [{}], policyTypes: [Egress] } }
+        - { metadata: { name: deny-all, uid: u2, creationTimestamp: "2026-01-05T08:30:00Z", labels: { team: a } },
+            spec: { podSelector: {}, policyTypes: [Ingress] } }
+        - { metadata: { name: held, creationTimestamp: "2026-01-05T08:50:00Z" },
+            spec: { podSelector: { matchLabels: { tasuki.dev/quarantine: a } } } }
+    before: {}
+    put: { uid: u3, resourceVersion: "7" }
+    stays: {}
+cases:
+  - name: a target that is down proposes it
+    alert: { name: TargetDown, labels: { cluster: prod-a, namespace: shop } }
+    expect: { starts: { start: propose, params: { namespace: shop } } }
+  - name: diagnose names the newest policy that is no quarantine
+    mode: diagnose
+    expect: { outcome: done, ran: [], message: "deny-all restricts pods since 2026-01-05T08:30:00Z. It would delete it" }
+  - name: the new policy is deleted
+    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, ran: [remove], inputs: { remove: { name: deny-all, uid: u2 } } }
+  - name: an undo makes the deleted policy again
+    answers: { stays: { error: denied } }
+    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: it was meant }]
+    expect: { inputs: { remove/undo/recreate: { manifest: { metadata: { labels: { team: a } }, spec: { policyTypes: [Ingress] } } } } }
+  - name: an edited policy loses the rules that were not saved, and is held if somebody changes it back
+    params: { policy: api, saved: '{"podSelector": {}, "ingress": [{"ports": [{"port": 8080}]}]}' }
+    answers: { stays: { items: [{ metadata: { resourceVersion: "8" } }] } }
+    people: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: an operator owns it }]
+    expect:
+      inputs:
+        put: { manifest: { spec: { policyTypes: [Ingress], egress: [] } } }
+        put/undo/setBack: { manifest: { spec: { policyTypes: [Egress], ingress: [] } } }
+  - name: an undo deletes a policy that was missing
+    params: { policy: web, saved: '{"podSelector": {}, "ingress": [{"ports": [{"port": 8080}]}]}' }
+    answers: { stays: { error: denied } }
+    people: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: no help }]
+    expect: { inputs: { put/undo/takeOut: { name: web, uid: u3 } } }
+  - name: the policy goes while people think
+    answers:
+      network-policy-differs/latest/all: [{ items: [{ metadata: { name: deny-all, creationTimestamp: "2026-01-05T08:30:00Z" } }] }, {}]
+    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: no-action, ran: [] }
+  - name: old policies are not suspected
+    params: { recent: 5m }
+    expect: { outcome: no-action, ran: [], message: "It has api, deny-all, held." }
+  - name: a quarantine is not lifted
+    params: { policy: held }
+    expect: { outcome: refused, ran: [] }
+  - name: a port is not opened to the internet
+    params: { policy: api, saved: '{"podSelector": {}, "ingress": [{"from": [{"ipBlock": {"cidr": "0.0.0.0/0"}}], "ports": [{"port": 22}]}]}' }
+    expect: { outcome: refused, ran: [], message: the whole internet }
+  - name: a policy of Argo CD is left to Git
+    params: { policy: api }
+    answers: { all: { items: [{ metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z", annotations: { argocd.argoproj.io/tracking-id: a } } }] } }
+    expect: { outcome: handed-over, ran: [] }

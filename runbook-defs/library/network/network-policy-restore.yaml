@@ -1,0 +1,135 @@
+runbook: network-policy-restore
+title: Put a NetworkPolicy back, or remove a new one that blocks traffic
+category: network
+owner: "@platform-sre"
+summary: >-
+  Kubernetes keeps no history of policies. With "saved", the spec from your Git or backup, it sets the named policy to that.
+  Without, it deletes the named policy, or else the newest of the last two hours. People approve either, and an undo
+  brings back what was there. It touches no quarantine, and nothing of Argo CD or Flux. It does not try the traffic itself.
+symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
+target: cluster
+max-duration: 45m
+lock: network-policies/${params.namespace}
+premise:                                  # checked again after approval; if false, the run ends
+  - network-policy-differs: { namespace: "${params.namespace}", policy: "${params.policy}", saved: "${params.saved}",
+                              recent: "${params.recent}" }
+parameters:
+  namespace: { type: name, description: Where the pods or their peers run }
+  policy: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9.]{0,252})?", description: Its name; empty for the newest }
+  saved: { type: text, default: "", max: 8000, pattern: '(?s)(\s*\{.*"podSelector".*\}\s*)?',
+           description: "Its good spec as JSON, such as from yq -o=json .spec FILE; empty deletes the policy" }
+  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A policy that was made within this time is suspected }
+  steady: { type: duration, default: 1m, min: 5s, max: 15m, description: How long nobody may change it back }
+triggers:
+  - source: alertmanager
+    when: alert.name == "TargetDown" && alert.labels.namespace != ""
+    target: ${alert.labels.cluster}
+    with: { namespace: "${alert.labels.namespace}" }
+    start: propose
+
+preflight:
+  - id: whose
+    assert: params.saved == "" || params.policy != ""
+    message: Give as "policy" the name that the saved spec belongs to.
+  - id: policies
+    run: network-policy-state
+    with: { namespace: "${params.namespace}", policy: "${params.policy}", saved: "${params.saved}", recent: "${params.recent}" }
+
+decide:
+  - id: noQuarantine
+    assert: "!steps.policies.quarantine"
+    message: ${params.policy} keeps compromised pods in quarantine. Undo the run that made it instead.
+  - id: well
+    when: "!steps.policies.differs"
+    finish:
+      outcome: no-action
+      message: >-
+        No NetworkPolicy of ${params.namespace} is new or differs from "saved". It has ${listed(steps.policies.names, "none")}.
+        If one was edited or deleted, give "policy" and "saved". Else look at the peer's namespace and at security groups.
+  - id: one
+    assert: size(steps.policies.found) <= 1
+    message: ${steps.policies.found.map(p, string(p.metadata.name)).join(", ")} were made together. Give one as "policy".
+  - set:                                  # both have both lists of rules, so that none stays from the other
+      was: steps.policies.found[?0].orValue({})
+      specs: >-
+        [params.saved == "" ? dyn({}) : json(params.saved), steps.policies.found[?0].?spec.orValue({})].map(s, {
+        "podSelector": dyn(s.?podSelector.orValue({})), "ingress": dyn(s.?ingress.orValue([])), "egress": dyn(s.?egress.orValue([])),
+        "policyTypes": dyn(s.?policyTypes.orValue(["Ingress"] + (size(s.?egress.orValue([])) > 0 ? ["Egress"] : [])))})
+  - set:
+      name: string(vars.was.?metadata.?name.orValue(params.policy))
+      labels: vars.was.?metadata.?labels.orValue({})
+      notes: vars.was.?metadata.?annotations.orValue({})
+  - id: gitOps                            # the tool would take the change back
+    when: '[vars.labels, vars.notes].exists(m, m.exists(key, string(key).matches("^argocd.argoproj.io/(instance|tracking-id)$|toolkit.fluxcd.io/name$")))'
+    finish: { outcome: handed-over, message: "Argo CD or Flux manages ${vars.name}. Revert it in Git." }
+  - id: notWideOpen
+    assert: >-
+      !vars.specs[0].ingress.exists(rule, rule.?from.orValue([]).exists(peer, string(peer.?ipBlock.?cidr.orValue("")).endsWith("/0"))
+      && (size(rule.?ports.orValue([])) == 0 || rule.ports.exists(p, has(p.endPort) || !(p.?port.orValue(0) in [80, 443]))))
+    message: The saved spec admits the whole internet to other ports than 80 and 443. Apply that by hand, if it is meant.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${vars.name} ${size(vars.was) == 0 ? "is missing" : params.saved != "" ? "differs from the saved spec"
+        : "restricts pods since " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}.
+        It would ${params.saved == "" ? "delete it" : "set it to the saved spec"}. Policies of ${params.namespace}:
+        ${listed(steps.policies.names, "none")}. Look at whether the change was meant to keep somebody out.
+
+protect:
+  - id: before
+    action: kubernetes.list
+    with: { apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, namespace: "${params.namespace}" }
+    evidence: The policies before any change
+    keep: { count: size(result.items) }
+
+act:
+  - id: remove
+    title: Delete ${vars.name}
+    when: params.saved == ""
+    gate: >-
+      Delete the NetworkPolicy ${vars.name} of ${params.namespace}? Pods that no other policy selects are then open to all
+      traffic. Pods that another one selects lose what this one allows.
+    action: kubernetes.delete
+    with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", uid: "${vars.was.?metadata.?uid.orValue('-')}" }
+    undo:
+      - id: recreate
+        title: Make the policy again, without its annotations
+        action: kubernetes.apply
+        with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}",
+                manifest: { metadata: { labels: "${vars.labels}" }, spec: "${vars.specs[1]}" } }
+  - id: put
+    title: Set ${vars.name} to the saved spec
+    when: params.saved != ""
+    gate: Set the NetworkPolicy ${vars.name} of ${params.namespace} to the saved spec?
+    action: kubernetes.apply
+    with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", force: true,
+            manifest: { spec: "${vars.specs[0]}" } }
+    undo:
+      - id: setBack
+        title: Give the policy its spec from before the run
+        when: size(vars.was) > 0
+        action: kubernetes.apply
+        with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", manifest: { spec: "${vars.specs[1]}" } }
+      - id: takeOut
+        title: Delete the restored policy
+        when: size(vars.was) == 0 && steps.put.hasValue()
+        action: kubernetes.delete
+        with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", uid: "${steps.put.uid.value()}" }
+
+verify:
+  - id: stays
+    title: Nobody changes it back
+    action: kubernetes.list
+    with: { apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, namespace: "${params.namespace}", fields: "metadata.name=${vars.name}" }
+    keep: { version: 'result.items.map(p, string(p.metadata.resourceVersion)).join("")' }
+    until: result.version == steps.put.resourceVersion.orValue("")
+    every: 5s
+    stable: ${params.steady}
+    within: ${params.steady + duration("2m")}
+  - id: restored
+    finish:
+      outcome: done
+      message: >-
+        ${vars.name} is ${params.saved == "" ? "deleted" : "as saved"}. The traffic was NOT tried; try it, and mend the policy's source.

@@ -1,0 +1,140 @@
+runbook: kubernetes-access-revoke
+title: Take a compromised user's rights in a cluster away
+category: security
+owner: "@platform-sre"
+summary: >-
+  Saves the bindings as evidence. Once people agree, deletes the binding that you name and those that serve only the user,
+  and detaches the EKS access policies of an IAM identity. It needs "may-change: [rbac]" on the cluster in tasuki.yml.
+  An undo attaches the policies again, but makes no binding: Tasuki may not grant roles. Shared bindings, the user's
+  groups, aws-auth and tokens are left to a person. For its rights in AWS use compromised-identity-contain.
+symptoms: [unknown cluster-admin binding, stolen ServiceAccount token, anonymous access to the Kubernetes API]
+target: cluster
+max-duration: 6h
+lock: rbac
+premise:                                  # checked again after approval; if false, the run ends
+  - kubernetes-access-left: { user: "${params.user}", binding: "${params.binding}" }
+parameters:
+  user: { type: string, default: "", max: 300,
+          description: "As the audit log names it, such as system:serviceaccount:shop:api, or the ARN of an IAM user or role" }
+  binding: { type: string, default: "", max: 253, description: A RoleBinding or ClusterRoleBinding that is hostile as a whole }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long no new binding may appear }
+triggers:
+  - source: guardduty
+    when: >-
+      alert.name.startsWith("CredentialAccess:Kubernetes/") || alert.name == "Discovery:Kubernetes/SuccessfulAnonymousAccess"
+    target: ${alert.cluster}
+    with: { user: "${alert.detail.resource.kubernetesDetails.kubernetesUserDetails.username}" }
+    start: propose
+  - source: guardduty                     # the user of these is who granted, which may be an administrator
+    when: >-
+      alert.name in ["PrivilegeEscalation:Kubernetes/AnomalousBehavior.RoleBindingCreated",
+      "Policy:Kubernetes/AdminAccessToDefaultServiceAccount", "Policy:Kubernetes/AnonymousAccessGranted"]
+    target: ${alert.cluster}
+    with:
+      binding: ${alert.detail.service.action.?kubernetesRoleBindingDetails.?name.or(alert.detail.service.action.?kubernetesApiCallAction.?resourceName)}
+      user: '${alert.name.endsWith("AnonymousAccessGranted") ? "system:anonymous" : ""}'
+    start: propose
+  - source: falco
+    when: alert.name in ["Attach to cluster-admin Role", "Anonymous Request Allowed", "ClusterRole With Wildcard Created"]
+    target: ${alert.cluster}
+    with: { user: '${alert.detail["ka.user.name"]}' }
+    start: propose
+
+preflight:
+  - id: named
+    assert: params.user != "" || params.binding != ""
+    message: Give "user" or "binding". The cluster's audit log names both.
+  - { id: access, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }
+
+decide:
+  - set:
+      who: listed(params.user, params.binding)
+      going: steps.access.bindings.map(b, b.text) + steps.access.policies.map(p, p.policyArn.substring(p.policyArn.lastIndexOf("/") + 1))
+  - id: nothing
+    when: size(vars.going) == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        Tasuki can take nothing away from ${vars.who}. Bindings that are shared or protected: ${listed(steps.access.left, "none")}.
+        Look at its groups and aws-auth. For a role with an access entry, give the role's ARN as "user".
+  - id: few
+    assert: size(vars.going) <= 20
+    message: ${size(vars.going)} bindings and policies match, and one run takes at most 20. Give only "binding".
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        It would take away ${vars.going.join(", ")}. Bindings that are shared or protected, and stay:
+        ${listed(steps.access.left, "none")}. Look in the audit log at what ${vars.who} did, and at which workloads need these rights.
+
+protect:                                  # this must succeed: a person can make the bindings again only from it
+  - id: saved
+    foreach: { in: steps.access.bindings, as: one, at-most: 5, max: 20 }
+    steps:
+      - id: roleBinding
+        when: one.space != ""
+        action: kubernetes.get
+        with: { kind: RoleBinding, namespace: "${one.space}", name: "${one.name}" }
+        evidence: RoleBinding ${one.space}/${one.name}
+      - id: clusterRoleBinding
+        when: one.space == ""
+        action: kubernetes.get
+        with: { kind: ClusterRoleBinding, name: "${one.name}" }
+        evidence: ClusterRoleBinding ${one.name}
+
+act:
+  - id: revoke
+    title: Take the rights away
+    gate: Take away ${vars.going.join(", ")}? All that uses these rights fails at once. Tasuki cannot make a binding again.
+    steps:
+      - id: policies
+        foreach: { in: steps.access.policies, as: policy, max: 20 }
+        steps:
+          - id: detach
+            title: Detach ${policy.policyArn}
+            action: aws.call
+            with: { service: eks, operation: DisassociateAccessPolicy,
+                    params: { clusterName: "${target.eks}", principalArn: "${params.user}", policyArn: "${policy.policyArn}" } }
+            undo:
+              - id: attach
+                title: Attach the access policy again
+                action: aws.call
+                with:
+                  service: eks
+                  operation: AssociateAccessPolicy
+                  params: { clusterName: "${target.eks}", principalArn: "${params.user}", policyArn: "${policy.policyArn}",
+                            accessScope: "${compact(policy.accessScope, [])}" }
+      - id: bindings
+        foreach: { in: steps.access.bindings, as: binding, max: 20 }
+        steps:
+          - id: inNamespace
+            title: Delete the RoleBinding ${binding.name}
+            when: binding.space != ""
+            action: kubernetes.delete
+            with: { kind: RoleBinding, namespace: "${binding.space}", name: "${binding.name}", uid: "${binding.uid}" }
+            undo: { none: Tasuki may not grant roles. A person makes the binding again from the evidence. }
+          - id: inCluster
+            title: Delete the ClusterRoleBinding ${binding.name}
+            when: binding.space == ""
+            action: kubernetes.delete
+            with: { kind: ClusterRoleBinding, name: "${binding.name}", uid: "${binding.uid}" }
+            undo: { none: Tasuki may not grant roles. A person makes the binding again from the evidence. }
+
+verify:
+  - id: gone
+    title: No ClusterRoleBinding comes back
+    action: kubernetes.list
+    with: { kind: ClusterRoleBinding, limit: 5000 }
+    keep: { back: 'result.items.filter(b, steps.access.bindings.exists(old, old.space == "" && old.name == b.name)).map(b, b.name)' }
+    until: size(result.back) == 0
+    every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
+    stable: ${params.steady}
+    within: ${params.steady + duration("2m")}
+  - { id: after, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }
+  - set: { still: "steps.after.bindings.map(b, b.text) + steps.after.left + steps.after.policies.map(p, p.policyArn)" }
+  - id: open
+    when: size(vars.still) > 0
+    finish: { outcome: handed-over, message: "${vars.who} is NOT contained. It still has ${vars.still.join(', ')}. Edit those by hand." }
+  - id: revoked
+    finish: { outcome: done, message: "The rights are taken away. Look at the groups and tokens of ${vars.who}, and at what it made." }

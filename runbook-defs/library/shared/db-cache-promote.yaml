@@ -1,0 +1,117 @@
+block: db-cache-promote
+title: Make a replica the primary of an ElastiCache group
+summary: >-
+  Asks, promotes, and ends the run. ElastiCache promotes by hand only while automatic failover and Multi-AZ are off. So they
+  are switched off first, and on again at the end, also after an undo.
+parameters:
+  group: { type: name, description: Id of the replication group }
+  heir: { type: string, description: Who should take over; empty for a replica in another zone }
+  maxLagMillis: { type: int, description: How far it may be behind }
+  lagMayBeUnknown: { type: bool, description: People accept that there is no figure }
+  region: { type: string, default: "", max: 30, description: Empty for the target's region }
+steps:
+  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.heir}", region: "${params.region}" } }
+  - id: history
+    action: aws.call
+    with: { service: elasticache, operation: DescribeEvents, region: "${params.region}",
+            params: { sourceIdentifier: "${params.group}", sourceType: replication-group, duration: 120 } }
+    evidence: Events of ElastiCache in the last two hours
+    keep: { last: 'max([""] + result.events.map(e, string(e.date) + " " + e.message))' }
+    on-failure: continue
+  - id: idle
+    assert: steps.was.status == "available"
+    message: ${params.group} is ${steps.was.status}, perhaps since ElastiCache fails it over. Look again in five minutes.
+  - id: single
+    assert: "!steps.was.sharded"
+    message: ${params.group} has cluster mode on, where only ElastiCache itself promotes. If it does not, call AWS Support.
+  - id: replica
+    assert: steps.was.heir != ""
+    message: ${params.group} has no replica, or not the one that was named. Add one, or restore a snapshot.
+  - id: finding
+    when: run.mode == "diagnose"
+    finish:
+      outcome: done
+      message: >-
+        ${steps.was.primary} is the primary of ${params.group}. It would promote ${steps.was.heir}, which is
+        ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"},
+        if that is at most ${params.maxLagMillis} ms. Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}.
+        Look at slow commands and hot keys first: load follows the primary.
+  - id: failover
+    title: Promote ${steps.was.heir}
+    gate: >-
+      Make ${steps.was.heir} the primary of ${params.group} in place of ${steps.was.primary}? Connections break, and writes that
+      it lacks are lost: it is ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"}.
+      Automatic failover is off meanwhile.
+    lock: database/${params.group}
+    guards:
+      - db-cache-has-heir:
+          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${steps.was.heir}", region: "${params.region}",
+            maxLagMillis: "${params.maxLagMillis}", lagMayBeUnknown: "${params.lagMayBeUnknown}" }
+    steps:
+      - id: manual
+        title: Switch automatic failover off
+        when: steps.was.automatic
+        action: aws.call
+        with:
+          service: elasticache
+          operation: ModifyReplicationGroup
+          region: ${params.region}
+          params: { replicationGroupId: "${params.group}", automaticFailoverEnabled: false, multiAZEnabled: false, applyImmediately: true }
+        undo: { none: It is switched on again at the end in any case. }
+      - id: isManual
+        title: Automatic failover is off
+        action: aws.call
+        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+                params: { replicationGroupId: "${params.group}" } }
+        until: result.replicationGroups.exists(g, g.status == "available" && g.automaticFailover == "disabled")
+        every: 10s
+        within: 15m
+      - id: promote
+        title: Make ${steps.was.heir} the primary
+        action: aws.call
+        with:
+          service: elasticache
+          operation: ModifyReplicationGroup
+          region: ${params.region}
+          params: { replicationGroupId: "${params.group}", primaryClusterId: "${steps.was.heir}", applyImmediately: true }
+        undo: { none: Failing back is another outage and so a new run. }
+      - id: isPrimary
+        title: ${steps.was.heir} is the primary
+        action: aws.call
+        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+                params: { replicationGroupId: "${params.group}" } }
+        until: >-
+          result.replicationGroups.exists(g, g.nodeGroups.exists(n,
+          n.nodeGroupMembers.exists(m, m.cacheClusterId == steps.was.heir && m.currentRole == "primary")))
+        every: 10s
+        within: 15m
+    finally:
+      - id: calm
+        title: ElastiCache takes changes again
+        when: '!(state.manual in ["skipped", "not-run"])'
+        action: aws.call
+        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+                params: { replicationGroupId: "${params.group}" } }
+        until: result.replicationGroups.exists(g, g.status == "available")
+        every: 10s
+        within: 15m
+      - id: automatic
+        title: Switch automatic failover on again
+        when: '!(state.manual in ["skipped", "not-run"])'
+        action: aws.call
+        with:
+          service: elasticache
+          operation: ModifyReplicationGroup
+          region: ${params.region}
+          params: { replicationGroupId: "${params.group}", automaticFailoverEnabled: true, multiAZEnabled: "${steps.was.multiAz}",
+                    applyImmediately: true }
+  - id: isAutomatic
+    title: Automatic failover is as before
+    action: aws.call
+    with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+            params: { replicationGroupId: "${params.group}" } }
+    until: result.replicationGroups.exists(g, g.status == "available" && (g.automaticFailover == "enabled") == steps.was.automatic)
+    every: 10s
+    within: 15m
+  - id: promoted
+    finish: { outcome: done, message: "${steps.was.heir} is the primary. Restart clients that still write to ${steps.was.primary}." }

@@ -1,0 +1,59 @@
+block: queue-canary
+title: Ask, send a few dead letters back, and see whether they return
+summary: SQS cannot move a given number. So it moves one a second, and stops after ten seconds or when the run is undone.
+parameters:
+  name: { type: string, description: Name of the dead-letter queue }
+  url: { type: string, description: The partner's health URL }
+  steady: { type: duration, min: 5s, max: 1h, description: How long none of them may return }
+steps:
+  - { id: letters, run: queue-state, with: { name: "${params.name}" } }
+  - when: steps.letters.messages > 20     # of fewer, a sample would be most
+    steps:
+      - id: sample
+        title: Send a sample of the dead letters
+        gate: >-
+          Send about ten of the ${steps.letters.messages} messages of ${params.name} again, one a second, as a trial?
+          The partner may have processed them already. The rest waits for another question.
+        guards:
+          - queue-may-redrive: { arn: "${steps.letters.arn}", url: "${params.url}" }
+        steps:
+          - id: trickle
+            title: Send one dead letter a second
+            action: aws.call
+            with: { service: sqs, operation: StartMessageMoveTask,
+                    params: { sourceArn: "${steps.letters.arn}", maxNumberOfMessagesPerSecond: 1 } }
+            undo: { none: What was sent stays sent. The move is stopped in any case. }
+          - wait: 10s
+        finally:
+          - id: task
+            action: aws.call
+            with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.letters.arn}" } }
+            keep: { handles: 'result.results.filter(t, t.status == "RUNNING" && t.maxNumberOfMessagesPerSecond == 1).map(t, t.taskHandle)' }
+          - id: halt
+            title: Stop the trial
+            when: state.trickle != "not-run" && size(steps.task.handles) > 0
+            action: aws.call
+            with: { service: sqs, operation: CancelMessageMoveTask, params: { taskHandle: "${steps.task.handles[0]}" } }
+      - id: halted
+        title: The trial has stopped
+        action: aws.call                  # answers the latest task
+        with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.letters.arn}" } }
+        keep:
+          over: result.results.exists(t, !(t.status in ["RUNNING", "CANCELLING"]))
+          sent: sum([0] + result.results.map(t, t.approximateNumberOfMessagesMoved))
+        until: result.over
+        every: 5s
+        within: 5m
+      - id: some
+        assert: steps.halted.sent > 0
+        message: The trial moved no message of ${params.name}. Look at the task's failure in SQS.
+        on-failure: hold
+      - id: stayAway                      # if they return, this is late, and the run waits for a person
+        title: None of the ${steps.halted.sent} messages returns
+        action: aws.call
+        with: { service: sqs, operation: GetQueueAttributes,
+                params: { queueUrl: "${steps.letters.url}", attributeNames: [ApproximateNumberOfMessages] } }
+        until: int(result.attributes["ApproximateNumberOfMessages"]) <= steps.letters.messages - steps.halted.sent
+        every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
+        stable: ${params.steady}
+        within: ${params.steady + duration("5m")}
