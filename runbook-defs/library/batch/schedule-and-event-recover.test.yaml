@@ -45,7 +45,7 @@ cases:
     params: { kind: execution }
     answers:
       execution: { status: FAILED, redriveStatus: REDRIVABLE }
-      ended: [ { status: FAILED }, { status: SUCCEEDED, redriveDate: now } ]
+      ended: [ { status: FAILED }, { status: SUCCEEDED, redriveDate: now+1d } ]
     people: [ { at: resume, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [resume/redrive] }
   - name: a schedule is left to people

@@ -16,7 +16,8 @@ parameters.time: 破損の直前の時刻。省略時は復元可能な最新時
 parameters.probeSchema: 書き込みを試すデータベース。空なら試さない
 parameters.probeLogin: 書き込み確認用のユーザーとパスワード
 finish-1.message: ${params.database} には継続的バックアップがありません。スナップショットと AWS Backup を確認してください。
-assert-1.message: >-
+assert-1.message: ${params.database} は ${steps.backup.engine} です。各サービスのコンソールで復元してください。
+assert-2.message: >-
   復元できるのは ${steps.backup.earliest} から ${steps.backup.latest} までで、${vars.time} は範囲外です。
   タイムゾーンを確認してください。
   それより前はスナップショットを確認してください。

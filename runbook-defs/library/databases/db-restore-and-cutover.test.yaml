@@ -8,7 +8,7 @@ given:
 cases:
   - name: diagnose says what would be lost
     mode: diagnose
-    expect: { outcome: done, ran: [], message: lacks the writes of the 60 minutes since }
+    expect: { outcome: done, ran: [], message: "a copy as of 2026-01-05T08:00:00Z, which lacks the writes" }
   - name: a cluster is restored, checked and switched
     params: { probeSchema: shop }
     answers: { postgres: { ok: true } }
@@ -20,7 +20,7 @@ cases:
     expect:
       outcome: done
       ran: [copy/ofCluster, switchCluster]
-      inputs: { switchCluster: { replacement: orders-1767603600-new, retired: orders-1767603600-old } }
+      inputs: { copy/ofCluster: { time: "2026-01-05T08:00:00Z" }, switchCluster: { name: orders } }
   - name: an instance that cannot be written to gets its name back
     params: { kind: instance, probeSchema: shop }
     answers:

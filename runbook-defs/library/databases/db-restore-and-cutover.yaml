@@ -30,9 +30,12 @@ steps:
     finish:
       outcome: handed-over
       message: ${params.database} has no continuous backup. Look at its snapshots and at AWS Backup.
+  - assert: '!(steps.backup.engine in ["docdb", "neptune"])'
+    message: ${params.database} is of ${steps.backup.engine}. Restore it in its own console.
   - set:
       time: params.time.orValue(steps.backup.latest)
-      stem: 'params.database.substring(0, min([size(params.database), 40])) + "-" + string(int(run.started))'
+      stem: >-                            # RDS takes no two hyphens in a row
+        (params.database.substring(0, min([size(params.database), 40])) + "-" + string(int(run.started))).replace("--", "-")
   - assert: vars.time >= steps.backup.earliest && vars.time <= steps.backup.latest
     message: >-
       The backup reaches from ${steps.backup.earliest} to ${steps.backup.latest}, and ${vars.time} is outside of that.

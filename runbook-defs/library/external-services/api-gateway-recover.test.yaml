@@ -8,7 +8,7 @@ given:
     errors: { average: 0.4 }
     refusals: {}
     requests: { max: 9000 }
-    answers: { points: [ { at: now+5m } ] }
+    answers: { points: [ { at: now+1d } ] }
 cases:
   - name: diagnose names the deployment before
     mode: diagnose

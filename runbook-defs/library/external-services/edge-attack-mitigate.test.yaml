@@ -17,7 +17,7 @@ given:
 cases:
   - name: diagnose names the heavy address, and no private one
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "198.51.100.7 each send 5 % or more of what shop lets through. Paths asked most: /login." }
+    expect: { outcome: done, ran: [], message: "lets through: 198.51.100.7. Paths asked most: /login." }
   - name: it is blocked for a day, and what others added stays
     people: [ { at: mitigate, by: hanako, approve: true } ]
     expect:

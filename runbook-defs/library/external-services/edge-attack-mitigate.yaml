@@ -20,7 +20,7 @@ parameters:
   ipSet: { type: string, default: tasuki-block, max: 128, description: The IP set that a rule of it blocks }
   share: { type: int, default: 5, min: 2, max: 100,
            description: The percentage of requests from which an address is blocked }
-  spare: { type: list, of: string, default: [], description: Addresses that are never blocked such as of partners }
+  spare: { type: list, of: string, default: [], description: Addresses that are never blocked (partners or your CDN) }
   keepFor: { type: duration, default: 24h, min: 5s, max: 7d, description: How long they stay blocked }
   alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -58,16 +58,16 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.sources.join(", ")} each send ${params.share} % or more, but no rule of ${steps.traffic.name} blocks an IP set
+        ${params.share} % or more come from each of ${vars.sources.join(", ")}, but no rule of ${steps.traffic.name} blocks an IP set
         ${params.ipSet}. Make the set (IPv4) and a first rule that blocks it, and start again.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${vars.sources.join(", ")} each send ${params.share} % or more of what ${steps.traffic.name} lets through. Paths asked
-        most: ${listed(steps.traffic.paths, "none stands out")}. It would block them for ${params.keepFor.getHours()} hours.
-        Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
+        Addresses that send ${params.share} % or more of what ${steps.traffic.name} lets through: ${vars.sources.join(", ")}.
+        Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. It would block them for
+        ${params.keepFor.getHours()} hours. Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
 
   # One question covers the block and its end. Other runs may add to the set meanwhile.
   - id: before

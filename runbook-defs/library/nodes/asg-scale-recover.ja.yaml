@@ -13,7 +13,8 @@ parameters.addSubnets: 追加する同じ VPC のサブネット
 parameters.toVersion: 正常と分かっている起動テンプレートのバージョン
 parameters.region: リージョン。空なら対象のリージョン
 finish-1.message: ${params.group} は希望どおり ${steps.group.desired} 台あり、増やす余地もあります。オートスケーラーを確認してください。
-finish-2.message: >-
+finish-2.message: ${params.group} はスポットインスタンスを確保できません。${steps.launch.error}
+finish-3.message: >-
   ${params.group} は ${steps.group.desired} 台中 ${steps.group.serving} 台です（最大 ${steps.group.most}）。
   直近の起動エラーは「${listed(steps.launch.error, "なし")}」です。
   ${steps.launch.advice.ja}
@@ -33,4 +34,4 @@ widen.gate: >-
   ${params.group} の最大数を ${vars.remedy == "maximum" ? vars.most : steps.group.most}（現在 ${steps.group.most}）にしますか？
   追加するサブネットは ${vars.remedy == "subnets" ? params.addSubnets.join(", ") : "なし"} です。
   台数が増えると費用も増え、ゾーンが増えるとインスタンスが再配置されます。
-finish-3.message: ${params.group} は希望する台数になりました。変更をコードに反映し、新しいノードの参加を確認してください。
+finish-4.message: ${params.group} は希望する台数になりました。変更をコードに反映し、新しいノードの参加を確認してください。

@@ -55,6 +55,9 @@ cases:
     answers: { activities: { activities: [ { description: Launching, statusCode: Failed,
                                              statusMessage: You have requested more vCPU capacity than your limit } ] } }
     expect: { outcome: handed-over, ran: [], message: quota-raise }
+  - name: so is a lack of Spot
+    answers: { activities: { activities: [ { description: Launching, statusCode: Failed, statusMessage: No Spot capacity } ] } }
+    expect: { outcome: handed-over, ran: [], message: gets no Spot }
   - name: a group that can grow is left alone
     answers: { groups: { autoScalingGroups: [ { maxSize: 4 } ] } }
     expect: { outcome: no-action, ran: [] }

@@ -56,6 +56,10 @@ decide:
         : steps.group.nodeGroup != "" ? ""
         : vars.current > 0 && vars.version > 0 ? "template"
         : steps.launch.cause in ["capacity", "addresses"] && size(params.addSubnets) > 0 ? "subnets" : ""
+  - when: vars.remedy == "" && steps.launch.cause == "spot"
+    finish: { outcome: handed-over, next: spot-shortage-fallback, with: { group: "${params.group}",
+              region: "${params.region}" },
+              message: "${params.group} gets no Spot instances. ${steps.launch.error}" }
   - when: vars.remedy == ""
     finish:
       outcome: handed-over

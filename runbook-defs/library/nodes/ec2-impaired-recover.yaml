@@ -6,6 +6,7 @@ summary: >-
   Saves the console output and looks for a kernel panic. If a person agrees, it takes snapshots and reboots a hung
   system, or stops and starts the instance, which moves it off a bad host. The snapshots stay. It never stops a member
   of an Auto Scaling group or a Spot instance; for a node use node-replace. Repairing a disk is left to a person.
+  Where volumes have a KMS key of your own, give the role that changes kms:CreateGrant on it, or the start fails.
 symptoms:
   - EC2 status check failed
   - kernel panic

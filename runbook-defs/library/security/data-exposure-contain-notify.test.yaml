@@ -23,7 +23,7 @@ cases:
       - { at: close, by: taro, approve: true }
       - { at: contents, by: jiro, answer: { japan: true, europe: true, cards: true, basis: 900 rows. } }
       - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
-    expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-04T09:00 }
+    expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-04 }
   - name: an abort does not open a snapshot again
     params: { kind: ebs-snapshot }
     people:

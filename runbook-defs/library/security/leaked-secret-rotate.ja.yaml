@@ -7,6 +7,7 @@ summary: >-
   値には一切触れず、古い値に戻すこともありません。
   IAM アクセスキーは compromised-identity-contain を使います。
   その他の Kubernetes Secret は手動で対応します。
+  変更用ロールには、ローテーション関数への lambda:InvokeFunction を別途付与してください。
 symptoms.1: パスワードや API トークンを GitHub に push した
 symptoms.2: シークレットが漏えいしローテーションが必要
 symptoms.3: 証明書の秘密鍵が盗まれた

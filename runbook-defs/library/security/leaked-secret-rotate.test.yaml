@@ -44,7 +44,7 @@ cases:
     params: { secret: "" }
     expect: { outcome: handed-over, ran: [] }
   - name: somebody rotates it while people think
-    answers: { secret-not-rotated/rotation: [ {}, { lastRotatedDate: now+1m } ] }
+    answers: { secret-not-rotated/rotation: [ {}, { lastRotatedDate: now+1d } ] }
     people: [ { at: secret/rotate, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: a login by an attacker is heard

@@ -7,6 +7,7 @@ summary: >-
   with a new key; a secret without rotation gets its value from a person. Then it restarts the Deployments that you
   name, and waits until a person has made the old one invalid. It never sees a value, and never brings the old one
   back. For an access key of IAM use compromised-identity-contain. Other Kubernetes Secrets are left to a person.
+  Give the role that changes lambda:InvokeFunction on your rotation functions; tasuki permissions cannot know them.
 symptoms:
   - password or API token was pushed to GitHub
   - secret has leaked and must be rotated
