@@ -12,7 +12,7 @@ import dev.tasuki.incident.IncidentCommand;
 public record AddTodoHand(IncidentAccess incidents) implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    return IncidentOrders.of(
+    return CommandOfStep.of(
         incidents,
         input.id(),
         new IncidentCommand.Todo(input.what(), input.owner(), input.due(), ""),

@@ -13,7 +13,7 @@ public record ReportLeftoversHand(IncidentAccess incidents)
     implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    return IncidentOrders.of(
+    return CommandOfStep.of(
         incidents, input.id(), new IncidentCommand.Found(input.actions(), input.left()), attempt);
   }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record UpdateIncidentHand(IncidentAccess incidents) implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    return IncidentOrders.of(incidents, input.id(), command(input), attempt);
+    return CommandOfStep.of(incidents, input.id(), command(input), attempt);
   }
 
   private static IncidentCommand command(Input input) {

@@ -112,7 +112,7 @@ public final class PlayedNight {
         minute(changed - 5),
         Optional.of(minute(changed + 2)),
         state,
-        "",
+        state + ": It is over.",
         List.of(),
         List.of(
             new RunView.Change(

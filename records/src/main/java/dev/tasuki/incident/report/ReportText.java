@@ -1,5 +1,6 @@
 package dev.tasuki.incident.report;
 
+import dev.tasuki.incident.IncidentEntry;
 import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentWords;
@@ -8,6 +9,7 @@ import dev.tasuki.incident.text.IncidentText;
 import dev.tasuki.incident.text.IncidentText.Section;
 import dev.tasuki.incident.text.Wording;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -72,7 +74,9 @@ public final class ReportText {
                     words.ifAny("targets", String.join(", ", scope.targets())))),
             field("course", course()),
             field("time-taken", times()),
-            field("recovery", report.recovery().stream().flatMap(this::run)),
+            field(
+                "recovery",
+                report.recovery().stream().filter(run -> !Bookkeeping.is(run)).flatMap(this::run)),
             field("prevention", report.prevention().stream().map(words::todo)),
             field(
                 "evidence",
@@ -88,8 +92,10 @@ public final class ReportText {
                 "reports",
                 Wording.all(
                     report.reports().duties().stream().map(words::duty),
-                    report.reports().outside().stream().map(words::entry),
-                    report.reports().inside().stream().map(words::entry))),
+                    Stream.concat(
+                            report.reports().outside().stream(), report.reports().inside().stream())
+                        .sorted(Comparator.comparingInt(IncidentEntry::number))
+                        .map(words::entry))),
             words.section(
                 "report.review",
                 IncidentReport.REVIEW.stream()

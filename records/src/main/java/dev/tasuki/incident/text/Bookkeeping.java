@@ -16,6 +16,11 @@ public final class Bookkeeping {
     return FAMILIES.stream().anyMatch(action::startsWith);
   }
 
+  /** Whether the run only leads the incident itself, such as its first response or its closing. */
+  public static boolean is(IncidentRun run) {
+    return run.runbook().startsWith("incident-") && realChanges(run).findAny().isEmpty();
+  }
+
   /** The changes of a run without those. */
   public static Stream<RunView.Change> realChanges(IncidentRun run) {
     return run.changes().stream().filter(change -> !is(change.action()));

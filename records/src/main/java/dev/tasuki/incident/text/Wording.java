@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -115,7 +116,9 @@ public final class Wording {
     boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
     String state = own ? text("run." + run.state()) : ofRuns.text("run." + run.state());
     String mode = run.mode().isEmpty() ? "" : text("run.mode", run.mode());
-    return with(text("run", run.id(), mode, state), sentence(run.now()));
+    // The last word of a run begins with its state.
+    String last = run.now().replaceFirst("^" + Pattern.quote(run.state() + ": "), "");
+    return with(text("run", run.id(), mode, state), sentence(last));
   }
 
   public String change(IncidentRun run, RunView.Change change) {

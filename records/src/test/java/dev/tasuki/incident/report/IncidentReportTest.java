@@ -75,6 +75,8 @@ class IncidentReportTest {
     assertThat(lines(text, "9. Evidence")).hasSize(2);
     assertThat(lines(text, "10. Reports outside and inside").getFirst())
         .contains("card brands", "waived by aiko", "no card data left");
+    assertThat(lines(text, "10. Reports outside and inside").getLast()).endsWith("(#15)");
+    assertThat(lines(text, "7. Recovery").getFirst()).endsWith("(execute) · done: It is over.");
   }
 
   @Test

@@ -28,9 +28,6 @@ import java.util.function.Predicate;
 /** The runs of a drill: starts its faults hidden, and has runs take their changes back. */
 @Singleton
 final class DrillRuns {
-  /** Such runbooks close the incident and review it, which is practised too. */
-  private static final String OF_PROCESS = "incident-";
-
   private final IncidentSettings settings;
   private final Runs runs;
   private final Decisions decisions;
@@ -72,7 +69,7 @@ final class DrillRuns {
     List<String> left = new ArrayList<>();
     boolean busy = false;
     for (IncidentRun run : ofIncident.reversed()) {
-      if (run.runbook().startsWith(OF_PROCESS)) {
+      if (Bookkeeping.is(run)) {
         continue;
       }
       try {

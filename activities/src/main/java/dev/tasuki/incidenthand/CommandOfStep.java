@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Sends the command of a step under its token, by which the incident counts it once. */
-final class IncidentOrders {
-  private IncidentOrders() {}
+final class CommandOfStep {
+  private CommandOfStep() {}
 
   static Prepared<UpdateIncident.Output> of(
       IncidentAccess incidents, String id, IncidentCommand command, Attempt attempt) {
