@@ -34,4 +34,4 @@ ticket.title: 再発防止策 ${todo.number} のチケットを起票
 linked.title: チケットをインシデントに記録
 close.title: ${run.incident} のクローズ
 closed.message: >-
-  ${run.incident} をクローズしました。点検できなかった項目: ${listed(steps.look.unread, "なし")}。「tasuki incident report ${run.incident}」で報告書を確認し、署名してください。
+  ${run.incident} をクローズしました。${size(steps.look.unread) == 0 ? "" : "点検できなかった項目: " + steps.look.unread.join(", ") + "。"}「tasuki incident report ${run.incident}」で報告書を確認し、署名してください。

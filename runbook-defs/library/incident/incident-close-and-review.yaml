@@ -128,5 +128,5 @@ act:
     finish:
       outcome: done
       message: >-
-        ${run.incident} is closed. Could not be looked for: ${listed(steps.look.unread, "nothing")}.
+        ${run.incident} is closed.${size(steps.look.unread) == 0 ? "" : " Could not be looked for: " + steps.look.unread.join(", ") + "."}
         Read the report with "tasuki incident report ${run.incident}", and sign it.

@@ -108,13 +108,13 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
       return new Announced(announcement.messages());
     }
     MessageContext ofRun =
-        incidents
-            .askedCommander(announcement)
-            .map(
-                name ->
-                    new MessageContext(
-                        around.mentions().commandedBy(name), around.pages(), around.pager()))
-            .orElse(around);
+        new MessageContext(
+            incidents
+                .askedCommander(announcement)
+                .map(around.mentions()::commandedBy)
+                .orElse(around.mentions()),
+            around.pages(),
+            page -> around.pager().apply(PagerFallback.restricted(page, announcement)));
     while (true) {
       String channel = channels.next();
       Messages texts = Messages.of(RunMessage.class, settings.language().apply(channel));

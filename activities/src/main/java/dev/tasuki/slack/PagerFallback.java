@@ -7,6 +7,7 @@ import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
 import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.MessageContext;
 import dev.tasuki.runmessage.Wait;
@@ -48,12 +49,14 @@ final class PagerFallback {
               around
                   .pager()
                   .apply(
-                      new PageRequest(
-                          announcement.run(),
-                          key,
-                          need.groups(),
-                          texts.text(
-                              "wait.untold", view.title(), view.target().name(), view.id()))));
+                      restricted(
+                          new PageRequest(
+                              announcement.run(),
+                              key,
+                              need.groups(),
+                              texts.text(
+                                  "wait.untold", view.title(), view.target().name(), view.id())),
+                          announcement)));
         } catch (RunbookException e) {
           LOG.warn(
               "nobody could be paged for {} either; it is tried again: {}",
@@ -62,6 +65,15 @@ final class PagerFallback {
         }
       }
     }
+  }
+
+  /** A page names its run, so that of a restricted one goes to its own group instead. */
+  static PageRequest restricted(PageRequest page, Announcement announcement) {
+    return announcement
+        .occasion()
+        .flatMap(Occasion::restrictedTo)
+        .map(group -> new PageRequest(page.run(), page.key(), List.of(group), page.summary()))
+        .orElse(page);
   }
 
   private static List<Need> unposted(Announcement announcement) {

@@ -10,6 +10,7 @@ import dev.tasuki.attempt.IncidentCard;
 import dev.tasuki.attempt.IncidentDelivery;
 import dev.tasuki.attempt.IncidentPosted;
 import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.rule.CallWay;
@@ -75,10 +76,13 @@ class IncidentChannelTest {
 
   private void announce(String of, Optional<String> restrictedTo) {
     RunView run = Views.asking(fixture.clock.instant(), "Drain it?", 1);
-    Occasion occasion =
-        new Occasion(of, false, restrictedTo, Optional.of("SEV2").filter(_ -> !of.isEmpty()));
+    Occasion occasion = occasion(of, restrictedTo);
     fixture.announcer.run(
         new Announcement(run, Views.REFERENCE, new TreeMap<>()).on(Optional.of(occasion)));
+  }
+
+  private static Occasion occasion(String of, Optional<String> restrictedTo) {
+    return new Occasion(of, false, restrictedTo, Optional.of("SEV2").filter(_ -> !of.isEmpty()));
   }
 
   @Test
@@ -175,5 +179,19 @@ class IncidentChannelTest {
     announce(RecordingIncidents.ID, Optional.empty());
     assertThat(slack.messages(channel).toString()).contains("Drain it?");
     assertThat(slack.messages().toString()).doesNotContain("Drain it?");
+  }
+
+  @Test
+  void whereSlackFailsARestrictedRunPagesOnlyItsGroup() {
+    incident.restrictedTo = "@csirt";
+    slack.faults().archive(card());
+    RunView run =
+        Views.asking(fixture.clock.instant().minus(Duration.ofMinutes(10)), "Drain it?", 1);
+    Announcement asking =
+        new Announcement(run, Views.REFERENCE, new TreeMap<>())
+            .on(Optional.of(occasion(RecordingIncidents.ID, Optional.of("@csirt"))));
+    assertThatThrownBy(() -> fixture.announcer.run(asking)).hasMessageContaining("is_archived");
+    assertThat(fixture.paged).extracting(PageRequest::groups).containsExactly(List.of("@csirt"));
+    assertThat(slack.messages()).isEmpty();
   }
 }

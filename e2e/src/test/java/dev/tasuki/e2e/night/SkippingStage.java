@@ -1,0 +1,243 @@
+package dev.tasuki.e2e.night;
+
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Timestamp;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.installation.Ports;
+import dev.tasuki.json.Json;
+import dev.tasuki.run.RunAttribute;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
+import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
+import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.SlackUser;
+import dev.tasuki.sandbox.systems.SystemsStandIn;
+import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.starter.StarterServer;
+import dev.tasuki.starter.run.LibraryRunbooks;
+import dev.tasuki.worker.WorkerApplication;
+import dev.tasuki.workflow.NamespaceAttributes;
+import io.micronaut.context.ApplicationContext;
+import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
+import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
+import io.temporal.api.testservice.v1.TestServiceGrpc;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Worker, starter and a Temporal server that skips time, all in this process. Nothing can be killed
+ * here: worker and starter are closed, and new ones know only what Temporal has.
+ */
+final class SkippingStage implements NightStage, AutoCloseable {
+  private static final String SECRET = "secret-of-the-night";
+
+  private final int temporalPort = Ports.free();
+  private final SkippingServer temporal = new SkippingServer(temporalPort);
+  private final WorkflowServiceStubs stubs =
+      WorkflowServiceStubs.newServiceStubs(
+          WorkflowServiceStubsOptions.newBuilder().setTarget("127.0.0.1:" + temporalPort).build());
+  private final TestServiceGrpc.TestServiceBlockingStub time =
+      TestServiceGrpc.newBlockingStub(stubs.getRawChannel());
+  private final Clock clock = ((InstantSource) this::now).withZone(ZoneOffset.UTC);
+  private final List<DemoPerson> people =
+      Stream.of(DemoPerson.HANAKO, DemoPerson.TARO, DemoPerson.JIRO)
+          .map(name -> new DemoPerson(name, "U0" + name.toUpperCase(Locale.ROOT), name + "-token"))
+          .toList();
+  private final SlackStandIn slack =
+      SlackStandIn.start(
+          new SlackStandIn.Options(
+              0,
+              SECRET,
+              "T0NIGHT",
+              "C0NIGHT",
+              "ops",
+              SECRET,
+              people.stream()
+                  .map(person -> new SlackUser(person.slackUser(), person.name()))
+                  .toList(),
+              clock));
+  private final SystemsStandIn systems = new SystemsStandIn();
+  private final KubernetesStandIn kubernetes = KubernetesStandIn.start(Ports.free());
+  private final SigningKeys keys = SigningKeys.make("night");
+  private final Secrets secrets =
+      Secrets.of(Map.of("SECRET", SECRET, "SYSTEMS", systems.token(), "KEY", keys.privateText()));
+  private final TasukiConfiguration configuration;
+  private final LibraryRunbooks runbooks;
+  private final StarterApi api;
+  private ApplicationContext worker;
+  private StarterServer starter;
+
+  SkippingStage(Path folder) throws IOException {
+    AddSearchAttributesRequest.Builder attributes =
+        AddSearchAttributesRequest.newBuilder().setNamespace("default");
+    for (RunAttribute attribute : RunAttribute.values()) {
+      attributes.putSearchAttributes(attribute.word(), NamespaceAttributes.typeOf(attribute));
+    }
+    var _ =
+        OperatorServiceGrpc.newBlockingStub(stubs.getRawChannel())
+            .addSearchAttributes(attributes.build());
+    for (int number = 1; number <= 6; number++) {
+      kubernetes.addNode(Manifests.node("node-" + number, "eu-west-1a", "i-" + number));
+    }
+    kubernetes.addReplicaSet(Manifests.replicaSet("shop", "web", 8));
+    configuration = configuration(folder);
+    runbooks = LibraryRunbooks.load(configuration, Duration.ofDays(1));
+    api = new StarterApi("http://127.0.0.1:" + configuration.starter().port());
+    slack.connect(URI.create("http://127.0.0.1:" + configuration.starter().port()));
+    slack.waitLonger();
+    worker = worker();
+    starter = StarterServer.start(configuration, secrets, runbooks, clock);
+  }
+
+  private TasukiConfiguration configuration(Path folder) throws IOException {
+    Files.writeString(folder.resolve("kubeconfig"), kubernetes.kubeconfig("prod-a"));
+    Files.writeString(
+        Files.createDirectory(folder.resolve("services")).resolve("shop.yaml"),
+        "kind: Component\nmetadata: { name: shop, annotations: { tasuki/tier: tier-1, tasuki/users: all customers } }\n");
+    String members =
+        people.stream()
+            .map(
+                it ->
+                    "%s: { slack-user: %s, tokens: [{ hash: \"%s\", expires: 2199-01-01 }] }"
+                        .formatted(it.name(), it.slackUser(), Json.digestOfText(it.token())))
+            .collect(Collectors.joining(", "));
+    String yaml =
+        """
+        temporal: { address: "127.0.0.1:%d" }
+        runbooks: [%s]
+        clusters:
+          prod-a: { owner: "@sre-oncall", kubeconfig: kubeconfig, context: prod-a, change: { context: prod-a-changes } }
+        people:
+          members: { %s }
+          groups:
+            %s
+        policy:
+          gates: [{ approvers: ["@commander"] }]
+          may: [{ verbs: [execute], who: ["@sre-oncall", "alert:main"] }]
+        slack: { api: "%s", channel: C0NIGHT, team: T0NIGHT, bot-token: "env:SECRET", signing-secrets: ["env:SECRET"] }
+        keys: { signing: { id: night, key: "env:KEY" }, verifying: [{ id: night, public: "%s" }] }
+        alerts: { main: { source: alertmanager, tokens: ["env:SECRET"], targets: [prod-a], start: execute } }
+        evidence: { folder: evidence }
+        worker: { management-port: %d }
+        starter: { port: %d, management-port: %d }
+        """
+                .formatted(
+                    temporalPort,
+                    NightStage.runbooks(folder).getFileName(),
+                    members,
+                    GROUPS,
+                    slack.api(),
+                    keys.publicText(),
+                    Ports.free(),
+                    Ports.free(),
+                    Ports.free())
+            + NightStage.rules("5m", "slack, pager", "slack, pager")
+            + systems.configuration("\"env:SYSTEMS\"")
+            + "  services: { kind: service-files, folder: services }\n";
+    Files.createDirectory(folder.resolve("evidence"));
+    Loaded loaded =
+        ConfigurationReader.read(
+            Files.writeString(folder.resolve("tasuki.yml"), yaml), new TreeMap<>());
+    return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
+  }
+
+  private ApplicationContext worker() {
+    return WorkerApplication.start(configuration, secrets, keys.verifier(), System.err)
+        .orElseThrow();
+  }
+
+  @Override
+  public SlackStandIn slack() {
+    return slack;
+  }
+
+  @Override
+  public SystemsStandIn systems() {
+    return systems;
+  }
+
+  @Override
+  public KubernetesCluster kubernetes() {
+    return kubernetes;
+  }
+
+  @Override
+  public StarterApi api() {
+    return api;
+  }
+
+  @Override
+  public DemoPerson person(String name) {
+    return people.stream().filter(person -> person.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  @Override
+  public StarterApi.Answer alert(String body) {
+    systems.alerted(body);
+    return api.postAlert("main", SECRET, body);
+  }
+
+  @Override
+  public Instant now() {
+    Timestamp now = time.getCurrentTime(Empty.getDefaultInstance()).getTime();
+    return Instant.ofEpochSecond(now.getSeconds(), now.getNanos());
+  }
+
+  @Override
+  public void skip(Duration span) {
+    temporal.skip(span);
+  }
+
+  @Override
+  public void nudge() {
+    temporal.nudge();
+  }
+
+  @Override
+  public void crash(Runnable cutOff) {
+    starter.close();
+    cutOff.run();
+    worker.close();
+    temporal.forgetTasks();
+    worker = worker();
+    starter = StarterServer.start(configuration, secrets, runbooks, clock);
+  }
+
+  @Override
+  public boolean isReal() {
+    return false;
+  }
+
+  @Override
+  public void close() {
+    slack.close();
+    systems.close();
+    starter.close();
+    worker.close();
+    runbooks.close();
+    kubernetes.close();
+    stubs.shutdownNow();
+    temporal.close();
+  }
+}
