@@ -124,6 +124,6 @@ class ShippedHandsTest {
     }
 
     assertThatThrownBy(() -> shipped.with(List.of(new Unlisted())))
-        .hasMessageContainingAll("0 contracts", "Unlisted", "StandardCatalogue");
+        .hasMessageContainingAll("0 contracts", "Unlisted", "public constant");
   }
 }

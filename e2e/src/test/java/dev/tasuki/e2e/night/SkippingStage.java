@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.night;
 
-
 import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
 import dev.tasuki.configuration.ConfigurationReader;

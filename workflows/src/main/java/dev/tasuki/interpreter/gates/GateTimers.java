@@ -7,6 +7,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ServiceCall;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.record.Occasion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,10 @@ final class GateTimers {
   }
 
   /** Wakes people for the gate; once for each of its questions and reasons. */
-  void page(Node node, String why, List<String> groups, String words) {
+  void page(Node node, String why, List<String> wanted, String words) {
+    // The page names the run, and says what it asks.
+    List<String> groups =
+        run.start.body().occasion().flatMap(Occasion::restrictedTo).map(List::of).orElse(wanted);
     GateMemory gate = run.gate(node);
     run.call(
         node.path,
