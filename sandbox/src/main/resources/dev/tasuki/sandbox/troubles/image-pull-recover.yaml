@@ -2,6 +2,7 @@ runbook: image-pull-recover
 story:
   en: The tag of the API's image was removed. One pod still runs it, and a new one cannot pull it.
   ja: API のイメージのタグが削除されました。1 個の Pod は稼働中ですが、新しい Pod は取得できません。
+configuration: { shipped: [image-pull-recover, release-rollback] }    # the alert would start pod-crashloop-recover too
 watch:
   api: /apis/apps/v1/namespaces/pull-$ROUND/deployments/api
   pods: /api/v1/namespaces/pull-$ROUND/pods
