@@ -6,9 +6,13 @@ aws:
   setup:
     - { operation: "ec2:DescribeSubnets", with: {}, as: listed/subnets }
     - { operation: "ec2:DescribeSecurityGroups", with: { GroupNames: [default] }, as: listed/groups }
+    - operation: ec2:CreateNetworkInterface    # moto would show a group of the instance itself on its interfaces for ever
+      with: { SubnetId: "${resources.listed.subnets.Subnets.0.SubnetId}", Groups: ["${resources.listed.groups.SecurityGroups.0.GroupId}"] }
+      as: made/interface
     - operation: ec2:RunInstances
-      with: { ImageId: ami-12c6146b, MinCount: 1, MaxCount: 1, SubnetId: "${resources.listed.subnets.Subnets.0.SubnetId}",
-              SecurityGroupIds: ["${resources.listed.groups.SecurityGroups.0.GroupId}"] }
+      with:
+        { ImageId: ami-12c6146b, MinCount: 1, MaxCount: 1,
+          NetworkInterfaces: [{ DeviceIndex: 0, NetworkInterfaceId: "${resources.made.interface.NetworkInterface.NetworkInterfaceId}" }] }
       as: started/suspect
   answers:
     - { operation: "autoscaling:DescribeAutoScalingInstances", answer: { AutoScalingInstances: [] } }
