@@ -25,8 +25,6 @@ public final class ShellSession {
   private static final Pattern SET_IN_SHELL =
       Pattern.compile(
           "(?m)(?:^|[;&|(]|\\b(?:export|local|do|then|else)\\s)\\s*(\\w+)\\+?=|\\b(?:for|unset|read(?:\\s+-\\w+(?:\\s+\"[^\"]*\")?){0,5})\\s+(\\w+)");
-  private static final Pattern OTHER_CLUSTER =
-      Pattern.compile("\\b(use-context|set-context|update-kubeconfig|kubectx|kubens)\\b");
   private static final Pattern PRINTED =
       Pattern.compile("cat\\s*<<\\s*(\\w+)\\n(?:[^`$]++|\\$(?!\\())*+(?<=\\w)");
   private static final Pattern FILTER =
@@ -141,7 +139,7 @@ public final class ShellSession {
     String filled = literal ? text : new ShellWords(text, variables, false).filled();
     DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, text, filled);
     add(draft.byHand(withSettings(origin), draft.text("why.script"), true, Map.of()));
-    noteSettings(origin);
+    settings.afterTask(origin, variables);
   }
 
   private void noteSetInShell(String text) {
@@ -150,21 +148,6 @@ public final class ShellSession {
         .results()
         .map(one -> one.group(1) == null ? one.group(2) : one.group(1))
         .forEach(variables::setInShell);
-  }
-
-  /** After a task that may have chosen another cluster or account, a person says which. */
-  private void noteSettings(DraftOrigin origin) {
-    if (OTHER_CLUSTER.matcher(origin.written()).find()) {
-      settings.take("KUBECONFIG", origin.place());
-    }
-    Pattern.compile(
-            "(?:export|unset)\\s+(KUBECONFIG|AWS_(?:DEFAULT_)?PROFILE|AWS_ACCESS_KEY_ID)\\b")
-        .matcher(origin.written())
-        .results()
-        .forEach(one -> settings.take(one.group(1), origin.place()));
-    if (Pattern.compile("export\\s+AWS_(DEFAULT_)?REGION=").matcher(origin.written()).find()) {
-      settings.region = variables.placeholder("region");
-    }
   }
 
   private void pipeline(String text, String place, String title) {
@@ -180,7 +163,7 @@ public final class ShellSession {
     Matcher capture = CAPTURE.matcher(text);
     if (capture.matches() && !DraftText.namesSecret(capture.group(1))) {
       capture(origin, capture.group(1), capture.group(capture.group(3) == null ? 4 : 3));
-      noteSettings(origin);
+      settings.afterTask(origin, variables);
     } else if (simple && (assigns(origin, first) || chooses(origin, first) || onlyPrints(first))) {
       comments.add(place + ": " + text);
     } else if (simple && String.join(" ", first).matches("sleep\\x20[1-9][0-9]{0,5}[smh]?")) {
@@ -194,7 +177,7 @@ public final class ShellSession {
       others.add(origin);
       othersChange |= !ReadingCommands.onlyRead(words);
       noteSetInShell(text);
-      noteSettings(origin);
+      settings.afterTask(origin, variables);
     }
   }
 
@@ -214,7 +197,7 @@ public final class ShellSession {
     for (Matcher one : all) {
       String name = one.group(1);
       variables.assign(name, one.group(2));
-      if (exported) {
+      if (exported || settings.written.containsKey(name)) {
         String value =
             name.endsWith("REGION") ? variables.variable(name, true).orElseThrow() : one.group(2);
         boolean forTools = settings.take(name, name.endsWith("KEY_ID") ? origin.place() : value);
@@ -231,9 +214,8 @@ public final class ShellSession {
     Optional<String> chosen = settings.take(words);
     chosen.ifPresent(
         what -> {
-          for (Map<String, String> lines : List.of(settings.written, settings.filled)) {
-            lines.keySet().removeAll(List.of(what, "namespace"));
-          }
+          settings.forget(what);
+          settings.forget("namespace");
           settings.written.put(what, origin.written());
           settings.filled.put(what, origin.filled());
         });
@@ -257,7 +239,7 @@ public final class ShellSession {
       List<DraftStep> tasks =
           draft.byHand(withSettings(origin), draft.reason(why), gated, Map.of());
       noteSetInShell(origin.written().startsWith("export") ? origin.written() : "");
-      noteSettings(origin);
+      settings.afterTask(origin, variables);
       return tasks;
     }
   }

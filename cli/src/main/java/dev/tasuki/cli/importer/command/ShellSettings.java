@@ -3,6 +3,7 @@ package dev.tasuki.cli.importer.command;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,10 @@ final class ShellSettings {
   private static final Pattern NAMESPACE =
       Pattern.compile(
           "(?:kubectl\nconfig\nset-context\n--current\n--namespace[\n=]|kubens\n)([^\n]+)");
+
+  private static final Pattern OTHER_CLUSTER =
+      Pattern.compile("\\b(use-context|set-context|update-kubeconfig|kubectx|kubens)\\b");
+  private static final Pattern EXPORTED = Pattern.compile("\\b(?:export|unset)\\s+(\\w+)");
 
   private final Draft draft;
 
@@ -70,6 +75,27 @@ final class ShellSettings {
       }
     }
     return true;
+  }
+
+  /** After a task that may have chosen another cluster, account or region, a person says which. */
+  void afterTask(DraftOrigin task, ShellVariables variables) {
+    if (OTHER_CLUSTER.matcher(task.written()).find()) {
+      take("KUBECONFIG", task.place());
+      forget("context");
+      forget("namespace");
+    }
+    for (String name :
+        EXPORTED.matcher(task.written()).results().map(one -> one.group(1)).toList()) {
+      forget(name);
+      take(
+          name,
+          name.matches("AWS_.*REGION") ? variables.placeholder(name).orElseThrow() : task.place());
+    }
+  }
+
+  void forget(String setting) {
+    written.remove(setting);
+    filled.remove(setting);
   }
 
   /** The namespace of a line that names none. */
