@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class RunbookSearch {
   private static final int NEAREST = 5;
+  private static final double ONE_KANJI = 0.3;
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
   private final List<Indexed> all;
@@ -147,7 +148,10 @@ public final class RunbookSearch {
           if (said.add(SearchText.stem(word.getValue()))) {
             found.add(word.getValue());
           }
-          score += section.weight * rarity(asked.having().getOrDefault(word.getKey(), 1L));
+          score +=
+              section.weight
+                  * share(word.getKey())
+                  * rarity(asked.having().getOrDefault(word.getKey(), 1L));
         }
       }
       if (!found.isEmpty()) {
@@ -164,6 +168,11 @@ public final class RunbookSearch {
       reasons.add("it is of the category " + asked.category());
     }
     return new Ranked(one.runbook(), named.size(), score, complete, List.copyOf(reasons));
+  }
+
+  /** One kanji by itself is mostly the stem of a verb, and says little. */
+  private static double share(String stem) {
+    return stem.length() == 1 ? ONE_KANJI : 1;
   }
 
   /** As in BM25: next to nothing for what most runbooks have. */

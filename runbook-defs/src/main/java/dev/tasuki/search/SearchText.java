@@ -26,7 +26,9 @@ final class SearchText {
               + "|for|from|get|got|ha[ds]|have|how|i[fnst]|into|its|just|me|more|my|no|not|now|o[fnr]"
               + "|one|only|our|out|over|should|since|so|some|still|than|that|the|their|them|then|there"
               + "|these|they|this|to|up|us|very|was|we|were|what|when|where|which|while|who|why|will"
-              + "|with|would|you");
+              + "|with|would|you|back|because|came|comes?|each|every|few|last|later|left|like|makes?"
+              + "|needs?|never|nobody|nothing|other|right|runs?|says?|see[ns]?|seeing|seems?|some(?:body|one)"
+              + "|times|wants?");
 
   private SearchText() {}
 
