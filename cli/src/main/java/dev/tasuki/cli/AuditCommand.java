@@ -45,6 +45,7 @@ final class AuditCommand extends JournalCommand {
   private static final List<String> OTHER_KINDS =
       List.of(
           "request",
+          "incident",
           "question",
           "form",
           "hold",

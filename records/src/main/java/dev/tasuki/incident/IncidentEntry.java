@@ -23,6 +23,8 @@ public record IncidentEntry(
     CALLED,
     /** Who is called now, with commas. */
     CALLED_AGAIN,
+    /** The way of a call; the text says whom it went out to. */
+    REACHED,
     ACKNOWLEDGED,
     /** Who commanded before; empty for nobody. */
     COMMAND_TAKEN,

@@ -12,7 +12,10 @@ public final class IncidentWords {
 
   public static String entry(IncidentEntry entry, Locale language) {
     Messages texts = Messages.of(IncidentWords.class, language);
-    String by = entry.by().isEmpty() ? "Tasuki" : entry.by();
+    String by =
+        entry.by().isEmpty()
+            ? "Tasuki"
+            : IncidentRecord.runOf(entry.by()).map(run -> run.split(":", -1)[0]).orElse(entry.by());
     String subject =
         entry.kind() == IncidentEntry.Kind.PHASE
             ? texts.text("phase." + entry.subject())

@@ -10,6 +10,7 @@ import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.namespace.Namespace;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
@@ -24,6 +25,12 @@ import org.slf4j.LoggerFactory;
 final class TemporalClients {
   private static final Logger LOG = LoggerFactory.getLogger(TemporalClients.class);
   private static final long REPORT_SECONDS = 10;
+
+  /** Only some calls have this tag, and Prometheus wants the same tags on all of one name. */
+  @Singleton
+  MeterFilter withoutUpdateNames() {
+    return MeterFilter.ignoreTags("update_name");
+  }
 
   /** Is never closed: closing it would close Micronaut's registry with it. */
   @Singleton

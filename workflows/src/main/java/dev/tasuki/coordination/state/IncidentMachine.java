@@ -178,24 +178,28 @@ public final class IncidentMachine {
         .or(() -> all.stream().findFirst());
   }
 
-  /** Who is missed for the same reason again is not logged again. */
+  /** What the log says already of the same way and the same people is not logged again. */
   public void told(IncidentNotice notice, IncidentTold told, Instant now) {
     incident.now = now;
     memory.outbox.remove(notice);
-    String way = notice.way().word();
-    String missed = ShortText.of(JournalEntry.line(String.join("; ", told.missed())), 500);
+    if (notice.round() > 0 && notice.kind() != IncidentNotice.Kind.CALL_OVER) {
+      logOnce(Kind.REACHED, notice.way(), String.join(", ", told.reached()));
+    }
+    logOnce(Kind.UNDELIVERED, notice.way(), String.join("; ", told.missed()));
+    told.acknowledgedBy()
+        .ifPresent(name -> orders.commanders.acknowledgedByPhone(name, notice.subject()));
+  }
+
+  private void logOnce(Kind kind, CallWay way, String people) {
+    String text = ShortText.of(JournalEntry.line(people), 500);
     boolean known =
         memory.log.stream()
             .anyMatch(
                 it ->
-                    it.kind() == Kind.UNDELIVERED
-                        && it.subject().equals(way)
-                        && it.text().equals(missed));
-    if (!missed.isEmpty() && !known && memory.closed.isEmpty()) {
-      incident.log(Kind.UNDELIVERED, "", way, missed);
+                    it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
+    if (!text.isEmpty() && !known && memory.closed.isEmpty()) {
+      incident.log(kind, "", way.word(), text);
     }
-    told.acknowledgedBy()
-        .ifPresent(name -> orders.commanders.acknowledgedByPhone(name, notice.subject()));
   }
 
   public SortedMap<String, String> messages() {

@@ -71,7 +71,11 @@ final class JoinedRuns {
           Kind.RUN_ENDED,
           "",
           run.id(),
-          run.now().isEmpty() ? run.state() : run.state() + ": " + run.now());
+          run.now().startsWith(run.state())
+              ? run.now()
+              : Stream.of(run.state(), run.now())
+                  .filter(it -> !it.isEmpty())
+                  .collect(Collectors.joining(": ")));
       bound();
     }
   }
@@ -92,7 +96,8 @@ final class JoinedRuns {
   private void answered(IncidentRun before, IncidentRun run, RunView.Answered answer) {
     String asked =
         before.waits().stream()
-            .filter(it -> answer.atGate() && it.path().equals(answer.path()))
+            .filter(
+                it -> !it.kind().equals(IncidentRun.Asked.HELD) && it.path().equals(answer.path()))
             .map(IncidentRun.Asked::text)
             .findFirst()
             .orElse(answer.path());
@@ -101,7 +106,8 @@ final class JoinedRuns {
             ? Kind.RUN_ANSWERED
             : answer.what().equals(RunView.Answered.DENY) ? Kind.RUN_DENIED : Kind.RUN_APPROVED;
     boolean plain =
-        List.of(RunView.Answered.APPROVE, RunView.Answered.DENY).contains(answer.what());
+        List.of(RunView.Answered.APPROVE, RunView.Answered.DENY, RunView.Answered.ANSWER)
+            .contains(answer.what());
     incident.log(
         kind,
         answer.person(),

@@ -54,6 +54,9 @@ final class CallsAndCommandTest {
             "10 pager call @duty,@sre,@backup");
     assertThat(night.sent("call-over")).containsExactly("11 pager call-over @duty,@sre,@backup");
     assertThat(night.keys).doesNotHaveDuplicates();
+    assertThat(night.log())
+        .startsWith("triage opened it as SEV2")
+        .containsOnlyOnce("The call went out by pager: @duty, @sre, @backup");
     assertThatThrownBy(() -> night.say(HANAKO, new Acknowledge()))
         .hasMessageContaining("\"taro\" commands");
   }

@@ -64,7 +64,7 @@ final class ClosingAndReportTest {
         START,
         Optional.of(START).filter(_ -> state.ended()),
         state.word(),
-        "",
+        state.word() + ": all is said",
         waits,
         List.of(changes),
         answers,
@@ -106,7 +106,7 @@ final class ClosingAndReportTest {
             DRAIN + " asks: Drain n1?",
             "hanako approved in " + DRAIN + ": Drain n1? · go",
             DRAIN + " made a change: did kubernetes.drain-node",
-            DRAIN + " ended: done");
+            DRAIN + " ended: done: all is said");
   }
 
   @Test
