@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /**
  * The text of a file that is imported.
  *
- * @param text with {@code \n} at the ends of lines, and without characters that cannot be seen
+ * @param text with {@code \n} at the ends of lines, spaces for the no-break spaces of wikis, and
+ *     without characters that cannot be seen
  */
 public record DocumentText(String text, Charset charset) {
   private static final Pattern KANA = Pattern.compile("[\\p{IsHiragana}ァ-ヶ]");
@@ -61,7 +62,9 @@ public record DocumentText(String text, Charset charset) {
   private DocumentText cleaned() {
     String lines = TERMINAL_COLOUR.matcher(text.replaceAll("\\r*\\n|\\R", "\n")).replaceAll("");
     return new DocumentText(
-        Normalizer.normalize(UNSEEN.matcher(lines).replaceAll(""), Normalizer.Form.NFC), charset);
+        Normalizer.normalize(
+            UNSEEN.matcher(lines.replace('\u00A0', ' ')).replaceAll(""), Normalizer.Form.NFC),
+        charset);
   }
 
   boolean isJapanese() {

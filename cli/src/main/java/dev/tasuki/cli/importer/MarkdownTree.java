@@ -21,8 +21,9 @@ import org.commonmark.parser.Parser;
 /** A Markdown file as a tree, read as its author meant it where CommonMark is stricter. */
 final class MarkdownTree {
   private static final int DEEPEST = 60;
-  private static final Pattern FRONT_MATTER = Pattern.compile("(?s)\\A---\\n(\\w+:.*?)\\n---\\n");
-  private static final Pattern TITLE = Pattern.compile("(?m)^title:\\s*[\"']?(.*?)[\"']?$");
+  private static final Pattern FRONT_MATTER =
+      Pattern.compile("(?s)\\A---\\h*\\n(\\w+:.*?)\\n---\\h*\\n");
+  private static final Pattern TITLE = Pattern.compile("(?m)^title:\\s*[\"']?(.*?)[\"']?\\h*$");
   private static final Pattern FENCE = Pattern.compile("[\\s\u3000]*(?:[`｀]{3,}[^`｀]*|~{3,}.*)");
   private static final Pattern HEADING =
       Pattern.compile(

@@ -79,6 +79,14 @@ class ImporterTest {
   }
 
   @Test
+  void spacesThatAWikiLeavesChangeNothing() {
+    String plain = "---\ntitle: Nodes\n---\n## Look\n\nRun `kubectl get nodes` now.\n";
+    assertThat(draft("a.md", plain.replace(' ', '\u00A0').replace("\n", " \n")))
+        .isEqualTo(draft("a.md", plain))
+        .contains("title: Nodes\n", "kubernetes.list");
+  }
+
+  @Test
   void aLongScriptIsDividedAndLosesNoLine() {
     String script = "./step.sh <region> with some more words\n".repeat(100);
     String draft = draft("a.md", "```sh\n" + script + "```\n");
