@@ -4,6 +4,15 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- The SDK logs each refused command with its words; those of an incident may be restricted. -->
+  <appender name="REFUSALS" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %replace(%msg%n%ex){'(?s)(WorkflowType=.tasuki-incident\V*\R).*', '$1'}%nopex</pattern>
+    </encoder>
+  </appender>
+  <logger name="io.temporal.internal.sync.WorkflowExecutionHandler" additivity="false">
+    <appender-ref ref="REFUSALS"/>
+  </logger>
   <!-- Polling says once, in one line, that Temporal is away; the pollers would say it every few seconds. -->
   <logger name="io.temporal.internal.worker.Poller" level="OFF"/>
   <logger name="io.temporal.internal.worker.BasePoller" level="OFF"/>

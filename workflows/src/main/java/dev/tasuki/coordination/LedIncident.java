@@ -1,5 +1,6 @@
 package dev.tasuki.coordination;
 
+import static dev.tasuki.handler.InWorkflow.allowed;
 import static dev.tasuki.handler.InWorkflow.now;
 import static dev.tasuki.handler.InWorkflow.refusal;
 
@@ -15,8 +16,6 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.signature.Verifier;
-import io.temporal.failure.ApplicationErrorCategory;
-import io.temporal.failure.ApplicationFailure;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.ContinueAsNewOptions;
@@ -74,16 +73,6 @@ public final class LedIncident implements IncidentWorkflow {
         : verifier.verify(signed);
   }
 
-  /** The SDK logs any other refusal with its words, which may be those of a restricted incident. */
-  static ApplicationFailure quietly(RunbookException why) {
-    return ApplicationFailure.newBuilder()
-        .setType(why.error().id())
-        .setMessage(why.error().id() + ": " + why.getMessage())
-        .setNonRetryable(true)
-        .setCategory(ApplicationErrorCategory.BENIGN)
-        .build();
-  }
-
   /** A cancel is not heard: an incident ends by closing. */
   @Override
   public void lead(Input sameInput) {
@@ -133,11 +122,7 @@ public final class LedIncident implements IncidentWorkflow {
 
   @Override
   public void checkOrder(Signed<IncidentRecord> signed) {
-    try {
-      machine.check(believed(signed, signed.body().person(), verifier), now());
-    } catch (RunbookException e) {
-      throw quietly(e);
-    }
+    allowed(() -> machine.check(believed(signed, signed.body().person(), verifier), now()));
   }
 
   @Override
@@ -149,7 +134,7 @@ public final class LedIncident implements IncidentWorkflow {
     try {
       return machine.order(signed.body(), now());
     } catch (RunbookException e) {
-      throw quietly(e);
+      throw refusal(e.error(), String.valueOf(e.getMessage()));
     }
   }
 
