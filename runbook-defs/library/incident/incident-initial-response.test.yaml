@@ -81,15 +81,14 @@ cases:
 
   - name: all is probed, and the API server and a crashing pod are diagnosed
     params: { category: all }
+    target: { name: prod-a, eks: "" }     # so that both diagnoses end at once
     answers:
       probes/api: { ok: false }
       probes/nodes: { items: [{ name: n1, ready: true }] }
       probes/pods: { items: [{ namespace: shop, name: web-1, waiting: CrashLoopBackOff }] }
       probes/network: { items: [{ name: coredns-1 }] }
       probes/databases: { dbInstances: [{ dbInstanceIdentifier: orders, dbInstanceStatus: storage-full }] }
-      kubernetes.health: { error: denied }
-      kubernetes.workload: { error: denied }
-      aws.call: { error: denied }
+      kubernetes.workload: {}
     expect:
       outcome: done
       message: API NotReady, Pod CrashLoopBackOff 1 (shop/web-1), DNS/CNI NotReady 1, PVC Pending 1, RDS orders storage-full
