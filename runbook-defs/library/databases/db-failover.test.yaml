@@ -217,12 +217,18 @@ cases:
       inputs:
         cache/promote: { params: { primaryClusterId: c } }
         cache/automatic: { params: { automaticFailoverEnabled: true, multiAZEnabled: true } }
-  - name: a replica of ElastiCache that falls behind is not promoted, and automatic failover comes back
+  - name: a replica of ElastiCache that has fallen behind is not promoted
     params: { kind: elasticache }
-    answers: { db-cache-has-heir/latest/delay: [ { found: true }, { found: true, value: 6 } ] }
+    answers: { db-cache-has-heir/latest/delay: { found: true, value: 6 } }
     people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
-              { at: cache/promote, by: taro, choose: abort, reason: it lags } ]
-    expect: { outcome: aborted, ran: [cache/manual], finally: [cache/calm, cache/automatic] }
+              { at: cache/failover, by: taro, choose: abort, after: 1m, reason: it lags } ]
+    expect: { outcome: aborted, ran: [] }
+  - name: automatic failover comes back after a promotion that ElastiCache refuses
+    params: { kind: elasticache }
+    answers: { cache/promote: { error: invalid } }
+    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
+              { at: cache/promote, by: taro, choose: abort, reason: refused } ]
+    expect: { outcome: aborted, ran: [cache/manual], states: { cache/automatic: done } }
   - name: diagnose names the nodes of MemoryDB that are ill
     mode: diagnose
     params: { kind: memorydb }

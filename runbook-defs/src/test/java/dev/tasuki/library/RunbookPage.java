@@ -115,6 +115,7 @@ final class RunbookPage {
                   case TemplateText.Code code ->
                       code.text().matches("[\\w.]+")
                           ? code.text()
+                              .replaceFirst("(\\.inWords|InWords)?\\.en$", "")
                               .replaceFirst("(?<!^params|^vars)\\.name$", "")
                               .replaceFirst(".*\\.", "")
                               .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
