@@ -21,7 +21,7 @@ before.evidence: ロールバック前のパイプライン
 back.title: ${params.stage} をロールバック
 back.gate: >-
   ${params.pipeline} の ${params.stage} を ${vars.to.at} の実行 ${vars.to.id}（${listed(vars.to.commits, "ソースリビジョンの記録なし")}）に戻しますか？
-  ステージの全アクションが再実行されます。
+  ステージの全アクションが再実行されます。リリースが移行したデータは元に戻りません。
 back.undo: 進める場合は新しくリリースします。
 deployed.title: ロールバックの成功を確認
 deployed.give-up: ロールバックは成功しませんでした。失敗したアクションを確認し、CodePipeline でステージを再試行してください。

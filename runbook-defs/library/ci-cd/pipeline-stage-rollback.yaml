@@ -30,7 +30,7 @@ preflight:
       region: ${params.region}
       limit: 50
       params: { pipelineName: "${params.pipeline}", filter: { succeededInStage: { stageName: "${params.stage}" } } }
-    keep:                                 # the newest first; CodePipeline takes no rollback as the way back
+    keep:                                 # the newest first; an earlier rollback stands for the execution that it went to
       earlier: >-
         result.pipelineExecutionSummaries.filter(e, e.pipelineExecutionId != steps.stage.execution)
         .map(e, {"id": e.executionType == "ROLLBACK" ? e.rollbackMetadata.rollbackTargetPipelineExecutionId : e.pipelineExecutionId,
@@ -71,6 +71,7 @@ act:
     gate: >-
       Roll ${params.stage} of ${params.pipeline} back to the execution ${vars.to.id} of ${vars.to.at}
       (${listed(vars.to.commits, "no source revision is recorded")})? Every action of the stage runs again.
+      Data that the release has migrated stays as it is.
     guards:
       - stage-unchanged: { pipeline: "${params.pipeline}", stage: "${params.stage}", named: true,
                            execution: "${steps.stage.execution}", region: "${params.region}" }

@@ -15,7 +15,7 @@ parameters.database: AWS での識別子
 parameters.kind: 識別子の種類
 parameters.region: 空なら対象のリージョン。global では切り替え先
 parameters.heir: 昇格するリーダー。空なら最適なもの
-parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）
+parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）。グローバルデータベースには適用されない
 parameters.despite: フェイルオーバーを止めずに許容する状態（unknown-lag、no-backup、pending-change）。承認者に表示
 parameters.allowDataLoss: データ損失を許容（global でプライマリのリージョンが停止している場合）
 parameters.alarm: 障害を示す CloudWatch アラーム

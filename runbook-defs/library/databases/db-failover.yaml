@@ -16,7 +16,7 @@ parameters:
   kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: What it identifies }
   region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
   heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best }
-  maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind }
+  maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind; not used for a global database }
   despite: { type: list, of: string, default: [], max: 3,
              description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
   allowDataLoss: { type: bool, default: false, description: For a global database whose primary region is down }

@@ -3,7 +3,7 @@ title: データベースの時点復元と接続先の切り替え
 summary: >-
   対象リージョンの RDS・Aurora・DynamoDB 用です。
   承認後に、破損したデータベースとは別にコピーを復元します。
-  担当者がデータを確認して書き込みを止め、別の 2 名の承認後に、RDS・Aurora ではコピーが名前とエンドポイントを引き継ぎます。
+  担当者がデータを確認して書き込みを止め、2 回目の承認後に、RDS・Aurora ではコピーが名前とエンドポイントを引き継ぎます。
   DynamoDB の接続先は手動で切り替えます。
   何も削除しないため両方に費用がかかります。
   復元時点以降の書き込み・削除済みのデータベース・DocumentDB・Neptune は手動で対応します。
@@ -12,7 +12,7 @@ symptoms.2: データベースのデータが壊れた
 symptoms.3: マイグレーションの失敗でバックアップからの時点復元が必要
 parameters.database: RDS の識別子、またはテーブル名
 parameters.kind: 識別子の種類
-parameters.time: 破損の直前の時刻。省略時は復元可能な最新時刻
+parameters.time: 破損の直前の時刻。省略すると破損を含む最新の状態
 parameters.probeSchema: 書き込みを試すデータベース。空なら試さない
 parameters.probeLogin: 書き込み確認用のユーザーとパスワード
 finish-1.message: ${params.database} には継続的バックアップがありません。スナップショットと AWS Backup を確認してください。
@@ -31,6 +31,7 @@ copy.gate: >-
   ${params.database} の ${vars.time} 時点を ${vars.stem}-new として復元しますか？
   数時間かかることがあり、削除するまで元と同額の費用がかかります。
   元のデータベースは変更しません。
+  破損がこの時刻より後に起きた場合にだけ承認してください。
 finish-2.message: >-
   テーブル ${vars.stem}-new に ${vars.time} 時点の項目を復元しました。
   DynamoDB は名前を変更できないため、項目を書き戻すか、アプリケーションの接続先を変更してください。
@@ -53,5 +54,5 @@ switchInstance.title: インスタンスの名前を入れ替え
 switchCluster.title: クラスターの名前を入れ替え
 finish-3.message: >-
   ${params.database} は ${vars.time} 時点のデータになりました。
-  クライアントと書き込み元を再起動し、レプリカとプロキシを付け替えてください。
+  先にプロキシとレプリカを付け替えてから、クライアントと書き込み元を再起動してください。
   ${vars.stem}-old には以降の書き込みがあるため、3 日以上残してください。

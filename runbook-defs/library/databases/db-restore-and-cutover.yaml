@@ -4,7 +4,7 @@ category: databases
 owner: "@platform-sre"
 summary: >-
   For RDS, Aurora and DynamoDB in the target's region. If a person agrees, it restores a copy beside the damaged
-  database. A person checks the data and stops the writers. If two others agree, the copy of RDS or Aurora takes over
+  database. A person checks the data and stops the writers. After a second approval, the copy of RDS or Aurora takes over
   name and endpoint; applications of DynamoDB are switched by hand. Nothing is deleted, so both cost money. Writes
   after the point in time, deleted databases, DocumentDB and Neptune are left to a person.
 symptoms:
@@ -19,7 +19,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   database: { type: string, pattern: "[-A-Za-z0-9_.]{1,200}", description: Its identifier in RDS or the table's name }
   kind: { type: string, default: cluster, choices: [cluster, instance, table], description: What it identifies }
-  time: { type: timestamp, optional: true, description: Just before the damage; else the latest that is possible }
+  time: { type: timestamp, optional: true, description: "Just before the damage. Without it, the latest state, damage included" }
   probeSchema: { type: string, default: "", description: The database in which to try a write; empty tries none }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
 
@@ -54,7 +54,7 @@ steps:
     title: Restore ${vars.stem}-new
     gate: >-
       Restore ${params.database} as of ${vars.time} as ${vars.stem}-new? That can take hours, and the copy costs as much
-      as the original until you delete it. The original is not touched.
+      as the original until you delete it. The original is not touched. Agree only if the damage came after that time.
     run: db-copy
     with: { database: "${params.database}", kind: "${params.kind}", name: "${vars.stem}-new", time: "${vars.time}" }
   - when: params.kind == "table"
@@ -103,5 +103,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.database} has the data of ${vars.time}. Restart its clients and writers, and move replicas and proxies.
+        ${params.database} has the data of ${vars.time}. Move proxies and replicas first, then restart clients and writers.
         Keep ${vars.stem}-old for three days at least: it has the later writes.

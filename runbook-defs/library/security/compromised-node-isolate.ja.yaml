@@ -12,7 +12,7 @@ done.message: ${vars.id} はすでに隔離されています。
 pods.evidence: 侵害が疑われるノードの Pod
 notOurs.message: ${steps.it.node} では Tasuki 自身が動いています。鍵は盗まれたものとして扱い、手動で隔離してください。
 finding.message: '${vars.id} はノード ${steps.it.node} で、Pod は ${steps.pods.count} 個です。実行するとスナップショットを取得して隔離します。侵入者はこれらの Pod の Secret（Namespace: ${listed(steps.pods.namespaces, "なし")}）とノードのロール（${listed(steps.it.instance.profile, "なし")}）を使えます。正規の作業でなかったかを確認してください。'
-contain.gate: ${steps.it.node}（${vars.id}）をネットワークから切り離しますか？${steps.pods.count} 個の Pod は Disruption Budget にかかわらず直ちに応答しなくなり、ボリュームはアタッチされたままです。
+contain.gate: ${steps.it.node}（${vars.id}）をネットワークから切り離しますか？${steps.pods.count} 個の Pod は Disruption Budget にかかわらず応答しなくなり、ボリュームはアタッチされたままです。Auto Scaling グループからは外れ、元には戻せません。スナップショットは ${params.lockDays} 日間ロックされます。memory を指定した場合、メモリの取得が終わるまでネットワークは遮断されません。
 cordon.title: ノードを cordon
 keep.title: インスタンスの終了保護を有効化
 unkeep.title: 終了保護を解除

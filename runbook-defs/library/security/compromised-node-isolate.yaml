@@ -68,8 +68,9 @@ decide:
 act:
   - id: contain
     gate: >-
-      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${steps.pods.count} pods stop serving at once, whatever their
-      disruption budgets say, and their volumes stay attached to it.
+      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${steps.pods.count} pods stop serving, whatever their
+      disruption budgets say, and their volumes stay attached to it. It leaves its Auto Scaling group for good. Snapshots are
+      locked for ${params.lockDays} days. If "memory" was given, the network stays open until a person has captured it.
     lock: node/${steps.it.node}
     guards: [nodes-mostly-ready]
     steps:

@@ -9,7 +9,7 @@ symptoms.1: 不明な cluster-admin のバインディング
 symptoms.2: ServiceAccount のトークンが盗まれた
 symptoms.3: Kubernetes API への匿名アクセス
 parameters.user: 監査ログ上の名前（system:serviceaccount:shop:api など）、または IAM ユーザー・ロールの ARN
-parameters.binding: 全体が不正な RoleBinding または ClusterRoleBinding
+parameters.binding: 全体が不正な RoleBinding または ClusterRoleBinding。すべての Namespace でこの名前を探す
 parameters.steady: バインディングが再作成されないことを確認する時間
 named.message: user か binding を指定してください。どちらもクラスターの監査ログで確認できます。
 nothing.message: >-

@@ -16,7 +16,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   user: { type: string, default: "", max: 300,
           description: "As the audit log names it, such as system:serviceaccount:shop:api, or the ARN of an IAM user or role" }
-  binding: { type: string, default: "", max: 253, description: A RoleBinding or ClusterRoleBinding that is hostile as a whole }
+  binding: { type: string, default: "", max: 253, description: A hostile RoleBinding or ClusterRoleBinding; the name is looked for in every namespace }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long no new binding may appear }
 triggers:
   - source: guardduty

@@ -3,11 +3,11 @@ title: Replace a secret or a TLS key that has leaked
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves who has read it. If a person agrees, Secrets Manager rotates the secret, or cert-manager issues a certificate
-  with a new key; a secret without rotation gets its value from a person. Then it restarts the Deployments that you
+  Saves who has read a secret, where CloudTrail says so. If a person agrees, Secrets Manager rotates it, or cert-manager
+  issues a certificate with a new key; a secret without rotation gets its value from a person. Then it restarts the Deployments that you
   name, and waits until a person has made the old one invalid. It never sees a value, and never brings the old one
   back. For an access key of IAM use compromised-identity-contain. Other Kubernetes Secrets are left to a person.
-  Give the role that changes lambda:InvokeFunction on your rotation functions; tasuki permissions cannot know them.
+  The change role also needs lambda:InvokeFunction on your rotation functions; tasuki permissions cannot know them.
 symptoms:
   - password or API token was pushed to GitHub
   - secret has leaked and must be rotated
@@ -75,7 +75,8 @@ steps:
       who: ["@owner"]
       text: >-
         ${params.secret}${params.certificate} is new, but the leaked one may still work. Revoke the token or certificate
-        where it was issued. A rotation with two alternating users keeps the old password: rotate once more.
+        where it was issued. A rotation with two alternating users keeps the old password: rotate once more,
+        and then restart what uses it again.
       checklist:
         - The old one was tried, and is refused.
         - Sessions that were opened with it are ended.

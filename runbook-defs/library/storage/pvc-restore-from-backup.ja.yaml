@@ -17,5 +17,5 @@ unmanaged.message: ${steps.app.managedBy.tool} が Pod を起動したり空の 
 restore.gate: ${params.workload} を停止し、${params.claim} を ${steps.source.at} の状態に戻しますか？それ以降の書き込みは古いボリューム ${steps.old.volume} にだけ残ります。スナップショットの取得元は ${listed(steps.source.of, "不明なボリューム")} です。
 unused.title: PVC を使う Pod がないことを確認
 running.title: Pod が利用可能であることを確認
-check.text: ${params.claim} のデータは正しいですか？最初の読み取りは低速です。正しくなければ、この実行を切り戻すと古いボリュームに戻ります。
+check.text: ${params.claim} のデータは正しいですか？Pod はすでに稼働しており、最初の読み取りは低速です。正しくなければ、この実行を切り戻すと古いボリュームに戻ります。その場合、復元後の書き込みは失われます。
 mended.message: ${params.claim} を復元しました。不要になったら古いボリューム ${steps.old.volume} を削除してください。

@@ -100,7 +100,9 @@ verify:
     within: 30m
   - id: check
     ask:
-      text: Is the data in ${params.claim} right? First reads are slow. If it is not, undo this run to get the old volume back.
+      text: >-
+        Is the data in ${params.claim} right? The pods serve already, and first reads are slow. If it is not right, undo
+        this run to get the old volume back. What was written since the restore is then lost.
       who: ["@owner"]
       within: 4h
   - id: mended

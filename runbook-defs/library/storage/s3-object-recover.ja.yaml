@@ -31,6 +31,7 @@ finding.message: >-
 restore.title: ${params.time} 時点のバージョンを復元
 restore.gate: >-
   s3://${params.bucket}/${params.prefix} を ${params.time} 時点に戻しますか？
+  以降、少なくとも ${steps.listing.deleted} 個のオブジェクトが削除され、${steps.listing.written} 個が書き込まれています。
   以降の正常な更新も旧バージョンになります。
   原因を止めた後に承認してください。
 restore.evidence: 復元の結果

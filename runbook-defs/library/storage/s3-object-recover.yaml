@@ -72,11 +72,12 @@ decide:
         it, and stop them first, such as with compromised-identity-contain.
 
 act:
-  - id: restore                           # undo: what it copied is covered again, on a person's order
+  - id: restore                           # an undo puts the overwritten versions on top again, on a person's order
     title: Bring the versions of ${params.time} back
     gate: >-
-      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Good writes since then are covered too, and stay
-      as old versions. Agree only if whatever did the damage has been stopped.
+      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Since then at least ${steps.listing.deleted} objects
+      were deleted and ${steps.listing.written} written. Good writes are covered too, and stay as old versions.
+      Agree only if whatever did the damage has been stopped.
     action: aws.s3.restore-versions
     with: { bucket: "${params.bucket}", prefix: "${params.prefix}", time: "${params.time}", atMost: "${params.atMost}",
             incident: "restore-${int(run.started)}" }
