@@ -20,6 +20,6 @@ abstract class NewRunCommand extends ServerCommand {
   @Option(
       names = "--target",
       paramLabel = "NAME",
-      description = "The cluster or account; may be left out where only one fits.")
+      description = "The cluster, account or ring; may be left out where only one fits.")
   @Nullable String target;
 }

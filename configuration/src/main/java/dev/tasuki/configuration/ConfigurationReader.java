@@ -119,6 +119,7 @@ public final class ConfigurationReader {
                 .filter(_ -> in.has("shipped")),
             clusters,
             accounts,
+            new RingsReader(accounts, clusters, targets.units()).rings(in),
             people,
             in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
             in.optional("slack", ChannelsReader::slack),

@@ -9,6 +9,7 @@ import dev.tasuki.yaml.YamlNode.Scalar;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reads {@code clusters} and {@code accounts}. */
@@ -18,6 +19,13 @@ final class TargetsReader {
   private static final ValueForm<String> ACCOUNT_ID =
       ValueForm.matching("\\d{12}", "account id", "write its twelve digits, in quotes");
 
+  private static final ValueForm<String> UNIT =
+      ValueForm.matching(
+          "[^/]{1,128}(?:/[^/]{1,128}){0,4}",
+          "organizational unit",
+          "write its path below the root, such as \"Workloads/Prod\"");
+
+  private final SortedMap<String, String> units = new TreeMap<>();
   private final Environments environments;
   private final SortedSet<String> forDrills = new TreeSet<>();
 
@@ -46,6 +54,7 @@ final class TargetsReader {
             in.optional("change", AccountRightsReader::role),
             AccountRightsReader.limits(in));
     AccountRightsReader.check(account, in);
+    in.value("unit", UNIT).ifPresent(unit -> units.put(name, unit));
     in.refuseEmpty(
         "regions",
         "the account " + name + " has no region",
@@ -98,6 +107,11 @@ final class TargetsReader {
         pool(in),
         in.values("may-change", TargetsReader::guarded),
         in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login())));
+  }
+
+  /** Account → its organizational unit, of those that were read so far and name one. */
+  SortedMap<String, String> units() {
+    return units;
   }
 
   /** Those that were read so far and are marked for drills. */

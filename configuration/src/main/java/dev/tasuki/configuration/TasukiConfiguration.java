@@ -39,6 +39,7 @@ public record TasukiConfiguration(
     Optional<List<String>> shipped,
     SortedMap<String, Cluster> clusters,
     SortedMap<String, Account> accounts,
+    SortedMap<String, Ring> rings,
     People people,
     Policy policy,
     Optional<Slack> slack,
@@ -64,6 +65,7 @@ public record TasukiConfiguration(
     runbooks = List.copyOf(runbooks);
     clusters = sorted(clusters);
     accounts = sorted(accounts);
+    rings = sorted(rings);
     alerts = sorted(alerts);
     freezes = sorted(freezes);
   }

@@ -163,7 +163,8 @@ public final class QuestionMessage {
     List<String> effects = chiefEffects(question);
     String first =
         effects.isEmpty()
-            ? messages.text("question.effect-unknown")
+            ? messages.text(
+                question.steps().isEmpty() ? "question.effect-later" : "question.effect-unknown")
             : effect(effects.getFirst(), LONGEST);
     String also =
         effects.size() < 2

@@ -7,7 +7,8 @@ import java.util.Optional;
  * The place a run works in.
  *
  * @param name of the configured cluster or account; {@code none} for a run that has no place
- * @param kind {@code cluster}, {@code account} or {@code none}
+ * @param kind {@code cluster}, {@code account}, {@code none}, or {@code ring} for a run whose
+ *     children have the places
  * @param account configured account that the cluster stands in, or the account itself; empty for
  *     {@code none}
  * @param region the AWS region; empty for {@code none}

@@ -306,6 +306,7 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         clusters,
         new TreeMap<>(),
+        new TreeMap<>(),
         new TasukiConfiguration.People(members, groups),
         new TasukiConfiguration.Policy(
             List.of(),

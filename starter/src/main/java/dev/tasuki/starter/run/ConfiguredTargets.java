@@ -1,5 +1,7 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.api.StartRequest;
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.definition.RunbookDefinition;
@@ -38,6 +40,28 @@ public final class ConfiguredTargets {
       case ACCOUNT -> lookup.of(configured(configuration.accounts(), "account", name));
       case NONE -> none(runbook, name);
     };
+  }
+
+  /**
+   * The runbook over the ring that a start names as its target; empty if that is no ring, or the
+   * runbook takes no target.
+   *
+   * @throws RunbookException {@code PARAMETER_INVALID}
+   */
+  Optional<RingRunbook> overRing(StartableRunbook runbook, StartRequest request, Mode mode) {
+    return request
+        .target()
+        .filter(_ -> runbook.definition().target() != TargetKind.NONE)
+        .map(name -> configuration.rings().get(name))
+        .map(
+            ring ->
+                new RingRunbook(
+                    runbook,
+                    ring,
+                    lookup::find,
+                    request.parameters(),
+                    mode,
+                    configuration.language()));
   }
 
   /**

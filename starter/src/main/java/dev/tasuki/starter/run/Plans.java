@@ -44,8 +44,14 @@ final class Plans {
     List<PlanAnswer.Question> of(PinnedRunbook runbook, Function<Template, String> shown);
   }
 
+  /**
+   * The plan of a start.
+   *
+   * @param changing whose changes are listed: the runbook itself, or what it runs over a ring
+   */
   static PlanAnswer of(
       PinnedRunbook runbook,
+      PinnedRunbook changing,
       Target target,
       SortedMap<String, Object> parameters,
       Gates gates,
@@ -54,7 +60,7 @@ final class Plans {
         Bindings.of(
             Map.of(
                 "params",
-                ParameterValues.bind(runbook.definition(), parameters),
+                ParameterValues.bind(changing.definition(), parameters),
                 "target",
                 new TreeMap<String, Object>(
                     Map.of(
@@ -70,7 +76,7 @@ final class Plans {
                         target.id().orElse(""),
                         "eks",
                         target.eks().orElse("")))));
-    Plans plans = new Plans(runbook, bindings);
+    Plans plans = new Plans(changing, bindings);
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),

@@ -136,6 +136,7 @@ public final class Runs {
     RunStart start = allowed(person, request, Optional.empty());
     return Plans.of(
         start.runbook().pin(),
+        start.runbook() instanceof RingRunbook ring ? ring.each().pin() : start.runbook().pin(),
         start.target(),
         start.runbook().parameters(start.parameters()),
         (runbook, shown) ->
@@ -311,14 +312,21 @@ public final class Runs {
               + "\" is in no group, and only members of a group may start runs; ask for a place in"
               + " one under people.groups in tasuki.yml");
     }
-    StartableRunbook runbook = runbooks.get(request.runbook());
-    request.definition().ifPresent(shown -> checkShown(runbook, shown));
-    Target target = targets.choose(runbook.definition(), request.target());
+    StartableRunbook named = runbooks.get(request.runbook());
     Mode mode = mode(request.mode());
-    allowances.check(
-        person, Verb.ofMode(mode.word()), runbook.definition().id(), target.environment());
-    allowances.checkTarget(person, target.name());
-    targets.checkSystems(runbook.pin(), target, mode);
+    Optional<RingRunbook> ring = targets.overRing(named, request, mode);
+    StartableRunbook runbook = ring.isPresent() ? ring.get() : named;
+    request.definition().ifPresent(shown -> checkShown(runbook, shown));
+    Target target =
+        ring.map(RingRunbook::target)
+            .orElseGet(() -> targets.choose(named.definition(), request.target()));
+    // A ring is refused as a whole, not at the wave that the person may not start.
+    for (Target one : ring.map(RingRunbook::targets).orElse(List.of(target))) {
+      allowances.check(
+          person, Verb.ofMode(mode.word()), named.definition().id(), one.environment());
+      allowances.checkTarget(person, target.name());
+      targets.checkSystems(named.pin(), one, mode);
+    }
     String reason = Bounded.line(request.reason().orElse(""), REASON);
     String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
     return new RunStart(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.RunbookChecker;
+import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Target;
 import dev.tasuki.yaml.SourceText;
 import java.util.List;
@@ -33,12 +34,15 @@ final class PlansOfAwsTest {
 
   @Test
   void aCallWithoutATitleIsNamedByItsOperation() {
+    PinnedRunbook runbook =
+        RunbookChecker.check(new SourceText("snapshot.yaml", RUNBOOK), StandardCatalogue.get())
+            .runbook()
+            .orElseThrow()
+            .pin();
     PlanAnswer plan =
         Plans.of(
-            RunbookChecker.check(new SourceText("snapshot.yaml", RUNBOOK), StandardCatalogue.get())
-                .runbook()
-                .orElseThrow()
-                .pin(),
+            runbook,
+            runbook,
             new Target("prod", "account", "prod", "eu-west-1", "production", "@sre"),
             new TreeMap<>(Map.of("database", "orders")),
             (_, _) -> List.of(),

@@ -1,0 +1,241 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.api.DecisionRequest;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.aws.AwsRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A shipped runbook goes over a ring of accounts, with starter, worker and Temporal for real. */
+@OnlyInKillMatrix
+final class RingIT {
+  private static final String RUNBOOK = "cloud-audit-restore";
+  private static final String RINGS =
+      """
+      rings:
+        fleet:
+          waves:
+            - { units: [Sandbox], soak: 1s }
+            - { units: [Workloads/Prod], at-most: 2 }
+        too-far: { waves: [{ targets: [a11] }, { targets: [a14] }] }
+      """;
+  private static final String TRAILS =
+      """
+      resources:
+        trails:
+          one: { Name: one, S3BucketName: logs, IsLogging: false }
+          two: { Name: two, S3BucketName: logs, IsLogging: false }
+          well: { Name: well, S3BucketName: logs, IsLogging: true }
+      answers:
+        - { operation: "cloudtrail:LookupEvents", answer: {} }
+        - { operation: "cloudtrail:GetTrail", resource: "trails/${request.Name}", answer: { Trail: "${resource}" } }
+        - operation: cloudtrail:GetEventSelectors
+          answer: { EventSelectors: [{ IncludeManagementEvents: true, ReadWriteType: All }] }
+        - operation: cloudtrail:GetTrailStatus
+          resource: trails/${request.Name}
+          while: { IsLogging: true }
+          answer: { IsLogging: true, LatestDeliveryTime: "${now}" }
+        - { operation: "cloudtrail:GetTrailStatus", answer: { IsLogging: false } }
+        - { operation: "cloudtrail:StartLogging", resource: "trails/${request.Name}", set: { IsLogging: true }, answer: {} }
+      """;
+
+  @TempDir static Path folder;
+  @AutoClose private static Sandbox sandbox;
+
+  private static Recovery runs;
+
+  @BeforeAll
+  static void start() throws IOException {
+    sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+    String accounts =
+        "\naccounts:\n"
+            + account("a11", "Sandbox", "staging")
+            + account("a12", "Workloads/Prod/Shop", "production")
+            + account("a13", "Workloads/Prod", "production")
+            + account("a14", "Security", "test");
+    sandbox.configure(
+        yaml ->
+            yaml.replace("\naccounts:\n", accounts)
+                    .replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
+                    .replace(
+                        "verbs: [execute],",
+                        "verbs: [execute], environments: [production, staging],")
+                    .replace(
+                        "\n  gates:\n",
+                        "\n  gates:\n    - { environments: [staging], approvers: ['@owner'], expires: 2h }\n")
+                + RINGS);
+    sandbox.startApplications();
+    runs = Recovery.watching(sandbox);
+  }
+
+  private static String account(String name, String unit, String environment) throws IOException {
+    // The stand-in takes a key id of twelve digits for the account.
+    String key = "file:" + Files.writeString(Files.createTempFile(folder, name, ""), id(name));
+    Map<String, Object> account =
+        Map.of(
+            "id",
+            id(name),
+            "unit",
+            unit,
+            "environment",
+            environment,
+            "owner",
+            "@sre-oncall",
+            "regions",
+            List.of("ap-northeast-1"),
+            "endpoint",
+            sandbox.aws().url(),
+            "access-key-id",
+            key,
+            "secret-access-key",
+            key);
+    return "  %s: %s\n".formatted(name, Json.write(account));
+  }
+
+  private static String id(String account) {
+    return account.substring(1).repeat(6);
+  }
+
+  @BeforeEach
+  void stopTrails() {
+    sandbox.aws().reset();
+    sandbox.aws().play(TRAILS);
+  }
+
+  private static String start(String ring, String mode, String... more) {
+    String typed =
+        "start %s --target %s --mode %s --yes -p baseline=false %s"
+            .formatted(RUNBOOK, ring, mode, String.join(" ", more));
+    return new Cli(sandbox, "taro").say(typed.strip().split(" ", -1));
+  }
+
+  private static String idIn(String said) {
+    return Pattern.compile(RUNBOOK + ":fleet:\\w{10}")
+        .matcher(said)
+        .results()
+        .map(MatchResult::group)
+        .reduce((_, last) -> last)
+        .orElseThrow(() -> new AssertionError(said));
+  }
+
+  private RunView.Question asked(String run, String gate) {
+    RunView view =
+        runs.await(
+            run,
+            "asks " + gate,
+            seen ->
+                seen.state().ended()
+                    || !seen.held().isEmpty()
+                    || seen.questions().stream().anyMatch(one -> one.gate().equals(gate)));
+    assertThat(view.questions()).as("%s", view).hasSize(1);
+    return view.questions().getFirst();
+  }
+
+  private RunView.Question approve(String run, String gate) {
+    RunView.Question question = asked(run, gate);
+    runs.approve(run);
+    return question;
+  }
+
+  private static long hoursOpen(RunView.Question question) {
+    return Duration.between(question.asked(), question.expires()).toHours();
+  }
+
+  private static List<String> changedAccounts() {
+    return sandbox.aws().requests().stream()
+        .filter(request -> request.action().equals("StartLogging"))
+        .map(AwsRequest::account)
+        .toList();
+  }
+
+  @Test
+  void twoWavesAreAskedInTurnAndEachChildByThePolicyOfItsTargetOverAKilledWorker() {
+    String said =
+        start("fleet", "execute", "-p bucket=logs -p trail=well -p a11.trail=one -p a12.trail=two");
+    assertThat(said).contains("ring fleet", "Start the trail", "on a12, a13?");
+    String run = idIn(said);
+    assertThat(approve(run, "wave1").ask()).isEqualTo("Wave 1 of 2: run " + RUNBOOK + " on a11?");
+    assertThat(hoursOpen(approve(run + ":target1", "restore"))).isEqualTo(2);
+    assertThat(asked(run, "wave2").ask()).endsWith("on a12, a13?");
+    assertThat(sandbox.aws().requests())
+        .extracting(AwsRequest::account)
+        .doesNotContain(id("a12"), id("a13"));
+    sandbox.killWorker();
+    sandbox.startWorker();
+    approve(run, "wave2");
+    assertThat(hoursOpen(approve(run + ":target2", "restore"))).isEqualTo(1);
+    RunView end = runs.awaitEnd(run);
+    assertThat(end.state()).isEqualTo(RunState.DONE);
+    assertThat(Json.write(end)).contains("a11: done, a12: done, a13: no-action");
+    assertThat(changedAccounts()).containsExactly(id("a11"), id("a12"));
+  }
+
+  @Test
+  void aChildThatEndsBadlyHoldsTheRingAndOneThatHandsOverAsks() {
+    String run = idIn(start("fleet", "execute", "-p bucket=logs -p trail=one"));
+    approve(run, "wave1");
+    asked(run + ":target1", "restore");
+    runs.abort(run + ":target1");
+    RunView held = runs.await(run, "is held", view -> !view.held().isEmpty());
+    assertThat(held.questions()).isEmpty();
+    Recovery.done(runs.order(run, "hanako", held.held().getFirst(), WayOn.RETRY));
+    asked(run + ":target1.2", "restore");
+    runs.abort(run);
+    assertThat(runs.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);
+
+    String handed = idIn(start("fleet", "execute", "-p trail=well"));
+    approve(handed, "wave1");
+    RunView.Question goOn = asked(handed, "target1HandedOver");
+    assertThat(goOn.ask()).contains("on a11");
+    Recovery.done(
+        sandbox
+            .api()
+            .decide(
+                handed, sandbox.person("hanako"), DecisionRequest.on(goOn, Verdict.DENY, "wait")));
+    runs.await(handed, "is held", view -> !view.held().isEmpty());
+    new Cli(sandbox, "hanako").say("abort", handed, "--leave", "--reason", "enough");
+    assertThat(runs.awaitEnd(handed).state()).isEqualTo(RunState.ABORTED);
+    assertThat(sandbox.aws().requests())
+        .extracting(AwsRequest::account)
+        .doesNotContain(id("a12"), id("a13"));
+    assertThat(changedAccounts()).isEmpty();
+  }
+
+  @Test
+  void aDiagnosisAndADryRunGoOverAllWavesWithoutAQuestion() {
+    String diagnosis =
+        idIn(start("fleet", "diagnose", "-p bucket=logs -p trail=one -p a11.trail="));
+    assertThat(runs.awaitEnd(diagnosis).state()).isEqualTo(RunState.FAILED);
+    assertThat(Json.write(runs.awaitEnd(diagnosis))).contains("a11: failed, a12: done, a13: done");
+    String dry = idIn(start("fleet", "dry-run", "-p bucket=logs -p trail=one"));
+    assertThat(runs.awaitEnd(dry).state()).isEqualTo(RunState.DONE);
+    assertThat(runs.awaitEnd(dry + ":target3").target().name()).isEqualTo("a13");
+    assertThat(changedAccounts()).isEmpty();
+  }
+
+  @Test
+  void whoMayNotRunItOnOneTargetStartsNoWave() {
+    assertThat(start("too-far", "execute", "-p trail=one"))
+        .contains("may not execute \"" + RUNBOOK + "\" in environment \"test\"");
+  }
+}

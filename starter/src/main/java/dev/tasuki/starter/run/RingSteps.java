@@ -1,0 +1,182 @@
+package dev.tasuki.starter.run;
+
+import com.google.common.collect.Lists;
+import dev.tasuki.definition.Cover;
+import dev.tasuki.definition.Expression;
+import dev.tasuki.definition.FinishOutcome;
+import dev.tasuki.definition.Gate;
+import dev.tasuki.definition.OnDenied;
+import dev.tasuki.definition.OnFailure;
+import dev.tasuki.definition.OnTimeout;
+import dev.tasuki.definition.Step;
+import dev.tasuki.definition.Template;
+import dev.tasuki.message.Messages;
+import dev.tasuki.record.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of a run over a ring: a gate for each wave, and in it a child run for each target.
+ * Targets and parameters are constants, so the digest that an approval names covers them.
+ */
+final class RingSteps {
+  private final String runbook;
+  private final boolean diagnoses;
+  private final Messages texts;
+
+  /** Ids of the steps that run a child, in order, each with its target. */
+  private final List<Placed> children = new ArrayList<>();
+
+  private record Placed(String id, Target target) {}
+
+  /** A target with its checked parameters. */
+  record Child(Target target, SortedMap<String, Object> parameters) {}
+
+  /** What one question is about. */
+  record Wave(List<Child> children, int atMost, Optional<Duration> soak) {}
+
+  /**
+   * For one run.
+   *
+   * @param diagnoses then nobody is asked, and a target that fails stops no other
+   */
+  RingSteps(String runbook, boolean diagnoses, Messages texts) {
+    this.runbook = runbook;
+    this.diagnoses = diagnoses;
+    this.texts = texts;
+  }
+
+  List<Step> of(List<Wave> waves) {
+    List<Step> steps = new ArrayList<>();
+    for (int number = 1; number <= waves.size(); number++) {
+      Wave wave = waves.get(number - 1);
+      steps.add(wave(wave, number, waves.size()));
+      if (!diagnoses && number < waves.size() && wave.soak().isPresent()) {
+        steps.add(
+            new Step.Wait(
+                head("soak" + number, texts.text("ring.soak", number), Optional.empty()),
+                new Template(wave.soak().get().toSeconds() + "s")));
+      }
+    }
+    if (diagnoses) {
+      String unread = joined(" || ", one -> "state.%s!='done'".formatted(one.id()));
+      steps.add(finish("unread", FinishOutcome.FAILED, Optional.of(unread)));
+    }
+    steps.add(finish("outcomes", FinishOutcome.DONE, Optional.empty()));
+    return steps;
+  }
+
+  private Step wave(Wave wave, int number, int all) {
+    String id = "wave" + number;
+    List<Step> steps = new ArrayList<>();
+    List<List<Child>> batches = Lists.partition(wave.children(), wave.atMost());
+    for (int batch = 0; batch < batches.size(); batch++) {
+      int first = children.size();
+      List<Step> runs = batches.get(batch).stream().map(this::run).toList();
+      steps.add(
+          runs.size() == 1
+              ? runs.getFirst()
+              : new Step.Parallel(
+                  head(id + "Part" + (batch + 1), texts.text("ring.together"), Optional.empty()),
+                  runs,
+                  Cover.NONE,
+                  Optional.empty(),
+                  OnTimeout.HOLD));
+      if (!diagnoses) {
+        children.subList(first, children.size()).forEach(one -> steps.add(handedOver(one)));
+      }
+    }
+    List<Target> targets = wave.children().stream().map(Child::target).toList();
+    String names = targets.stream().map(Target::name).collect(Collectors.joining(", "));
+    Target judged =
+        targets.stream()
+            .filter(one -> one.environment().equals(RingRunbook.PRODUCTION))
+            .findFirst()
+            .orElse(targets.getFirst());
+    return new Step.Group(
+        head(id, texts.text("ring.wave", number, all), Optional.empty()),
+        steps,
+        diagnoses ? Cover.NONE : gated(texts.text("ring.ask", number, all, runbook, names), judged),
+        Optional.empty(),
+        OnTimeout.HOLD);
+  }
+
+  private Step run(Child child) {
+    String id = "target" + (children.size() + 1);
+    children.add(new Placed(id, child.target()));
+    SortedMap<String, Object> with = new TreeMap<>();
+    child.parameters().forEach((name, value) -> with.put(name, constant(value)));
+    return new Step.Run(
+        new Step.Head(
+            id,
+            true,
+            Optional.of(new Template(child.target().name())),
+            Optional.empty(),
+            diagnoses ? OnFailure.CONTINUE : OnFailure.HOLD),
+        new Template(runbook),
+        with,
+        Optional.empty(),
+        true,
+        cover(Optional.empty(), child.target()));
+  }
+
+  /** A child that hands over has ended well, but has not done the work. */
+  private Step handedOver(Placed child) {
+    String name = child.target().name();
+    return new Step.Group(
+        head(
+            child.id() + "HandedOver",
+            texts.text("ring.handed-over", name),
+            Optional.of("steps.%s.outcome=='handed-over'".formatted(child.id()))),
+        List.of(),
+        gated(texts.text("ring.go-on", runbook, name), child.target()),
+        Optional.empty(),
+        OnTimeout.HOLD);
+  }
+
+  private Step finish(String id, FinishOutcome outcome, Optional<String> when) {
+    String form = diagnoses ? "%s: ${state.%s}" : "%s: ${steps.%s.outcome}";
+    return new Step.Finish(
+        head(id, texts.text("ring." + id), when),
+        outcome,
+        new Template(joined(", ", one -> form.formatted(one.target().name(), one.id()))),
+        Optional.empty(),
+        new TreeMap<>());
+  }
+
+  private String joined(String between, Function<Placed, String> each) {
+    return children.stream().map(each).collect(Collectors.joining(between));
+  }
+
+  /** A denial holds: to unwind would make a debt of every earlier wave. */
+  private static Cover gated(String ask, Target judged) {
+    return cover(
+        Optional.of(new Gate(new Template(ask), List.of(), Optional.empty(), OnDenied.HOLD)),
+        judged);
+  }
+
+  private static Cover cover(Optional<Gate> gate, Target target) {
+    return new Cover(
+        gate, List.of(), List.of(), Optional.of(new Template(target.name())), List.of());
+  }
+
+  private static Step.Head head(String id, String title, Optional<String> when) {
+    return new Step.Head(
+        id, true, Optional.of(new Template(title)), when.map(Expression::new), OnFailure.HOLD);
+  }
+
+  /** What a person typed is never evaluated. */
+  private static Object constant(Object value) {
+    return switch (value) {
+      case String text -> text.replace("${", "$${");
+      case List<?> list -> list.stream().map(RingSteps::constant).toList();
+      default -> value;
+    };
+  }
+}
