@@ -4,6 +4,7 @@ story:
   ja: 注文サービスのファイルが破損しました。昨夜のスナップショットがあります。
 kinds: [{ apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot }]
 watch:
+  nodes: /api/v1/nodes
   db: /apis/apps/v1/namespaces/restore-$ROUND/deployments/db
   claim: /api/v1/namespaces/restore-$ROUND/persistentvolumeclaims/data
   volume: /api/v1/persistentvolumes/restore-$ROUND
@@ -35,7 +36,7 @@ arrange:
         template:
           metadata: { labels: { app: db } }
           spec:                           # bound to a node, since nothing here provisions the new volume
-            nodeName: elsewhere
+            nodeName: ${vars.nodes.items.filter(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))[0].metadata.name}
             containers: [{ name: db, image: "registry.example/db:16" }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
   - await: vars.db.status.readyReplicas == 1

@@ -130,7 +130,8 @@ class PodHandsIT {
     assertThat(hands.act(StartCronJob.CONTRACT, input, first).changed()).isTrue();
 
     assertThat(hands.act(StartCronJob.CONTRACT, input, first.again()).changed()).isTrue();
-    assertThat(hands.act(StartCronJob.CONTRACT, input).changed()).as("another step").isFalse();
+    RealAttempt other = RealAttempt.ungated().step("other");
+    assertThat(hands.act(StartCronJob.CONTRACT, input, other).changed()).isFalse();
     staff.assertAccepted(1, "create", "jobs");
     assertThat(look.toString()).doesNotContain("hunter2");
     var job = batch.jobs().inNamespace(shop.namespace()).withName("bill-again").get().getSpec();
