@@ -44,6 +44,10 @@ final class RequestedRights {
           // The API server asks for it when a server-side apply, a patch, creates one.
           "create (networkpolicies|deployments|persistentvolumeclaims|peerauthentications|volumesnapshot.*)",
           "create \\w+webhookconfigurations",
+          // The snapshots are to be locked.
+          "ec2:LockSnapshot",
+          // The group that isolates was closed before, and has to be opened to cut connections.
+          "ec2:AuthorizeSecurityGroupEgress",
           // The principal is a role.
           "iam:PutRolePolicy");
 
