@@ -12,10 +12,10 @@ import io.micronaut.http.annotation.Get;
 @Controller
 final class Management {
   private final Polling polling;
-  private final Rounds rounds;
+  private final WorkerCheckups rounds;
   private final PrometheusMeterRegistry registry;
 
-  Management(Polling polling, Rounds rounds, PrometheusMeterRegistry registry) {
+  Management(Polling polling, WorkerCheckups rounds, PrometheusMeterRegistry registry) {
     this.polling = polling;
     this.rounds = rounds;
     this.registry = registry;

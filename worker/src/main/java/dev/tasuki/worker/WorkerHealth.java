@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record WorkerHealth(String status, List<String> missing, List<String> warnings) {
   private static final String NOT_READY = "not-ready";
 
-  static WorkerHealth of(Polling polling, Rounds rounds) {
+  static WorkerHealth of(Polling polling, WorkerCheckups rounds) {
     List<String> missing =
         Stream.concat(polling.trouble().stream(), rounds.broken()).map(Diagnosis::line).toList();
     Polling.State state = polling.state();

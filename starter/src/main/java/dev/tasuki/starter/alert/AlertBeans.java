@@ -48,7 +48,7 @@ final class AlertBeans {
 
   /** From the beginning: the first alert has to be an increase of its count. */
   @Context
-  AlertEndpoint door(
+  AlertEndpoint endpoint(
       TasukiConfiguration configuration,
       Secrets secrets,
       Alerts alerts,

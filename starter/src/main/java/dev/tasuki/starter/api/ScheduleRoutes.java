@@ -3,7 +3,7 @@ package dev.tasuki.starter.api;
 import dev.tasuki.api.ReadinessReport;
 import dev.tasuki.api.ScheduleSummary;
 import dev.tasuki.record.Answer;
-import dev.tasuki.starter.readiness.Nights;
+import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.schedule.Schedules;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -21,9 +21,9 @@ import java.util.List;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class ScheduleRoutes {
   private final Schedules schedules;
-  private final Nights nights;
+  private final NightlyChecks nights;
 
-  ScheduleRoutes(Schedules schedules, Nights nights) {
+  ScheduleRoutes(Schedules schedules, NightlyChecks nights) {
     this.schedules = schedules;
     this.nights = nights;
   }

@@ -42,7 +42,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessChecks.class);
   private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
 
-  private final Nights nights;
+  private final NightlyChecks nights;
   private final ReadinessPairs pairs;
   private final Runbooks runbooks;
   private final Runs runs;
@@ -55,7 +55,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
 
   ReadinessChecks(
       TasukiConfiguration configuration,
-      Nights nights,
+      NightlyChecks nights,
       ReadinessPairs pairs,
       Runbooks runbooks,
       Runs runs,

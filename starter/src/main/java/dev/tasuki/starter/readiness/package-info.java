@@ -1,6 +1,6 @@
 /**
  * Tries the runbooks each night, and tells people what would not work. Enter at {@link
- * dev.tasuki.starter.readiness.Nights}.
+ * dev.tasuki.starter.readiness.NightlyChecks}.
  */
 @NullMarked
 package dev.tasuki.starter.readiness;

@@ -4,7 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
-import dev.tasuki.starter.readiness.Nights;
+import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.Runs;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -21,7 +21,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
   private final Runs runs;
-  private final Nights nights;
+  private final NightlyChecks nights;
   private final Audit audit;
   private final Clock clock;
 
@@ -29,7 +29,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
       WantedSchedules wanted,
       TemporalSchedules temporal,
       Runs runs,
-      Nights nights,
+      NightlyChecks nights,
       Audit audit,
       Clock clock) {
     this.wanted = wanted;

@@ -16,7 +16,7 @@ import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.readiness.Nights;
+import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runbooks;
@@ -72,7 +72,7 @@ final class WantedSchedules {
                         "",
                         "",
                         nightly.mode().word(),
-                        Nights.schedule(nightly),
+                        NightlyChecks.schedule(nightly),
                         Optional.empty(),
                         Optional.empty())));
     return all;

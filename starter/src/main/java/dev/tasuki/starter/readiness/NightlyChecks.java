@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** Begins the checks of a night, and shows what the last one found. */
 @Singleton
-public final class Nights {
+public final class NightlyChecks {
   private static final Duration CATCH_UP = Duration.ofHours(4);
 
   private final Optional<ReadinessSettings> settings;
@@ -32,7 +32,7 @@ public final class Nights {
   private final RunViewers viewers;
   private final Clock clock;
 
-  Nights(
+  NightlyChecks(
       TasukiConfiguration configuration,
       WorkflowClient client,
       ReadinessPairs pairs,
@@ -86,7 +86,7 @@ public final class Nights {
    * @throws RunbookException {@code RUN_UNKNOWN} where nothing was checked
    */
   public ReadinessReport last(Person person) {
-    String id = idOf(latest().orElseThrow(Nights::none));
+    String id = idOf(latest().orElseThrow(NightlyChecks::none));
     try {
       return client
           .newWorkflowStub(ReadinessWorkflow.class, id)

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * on, and the rest is only missed by those runs that use it.
  */
 @Context
-final class Rounds {
-  private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+final class WorkerCheckups {
+  private static final Logger LOG = LoggerFactory.getLogger(WorkerCheckups.class);
   private static final Duration LONGEST = Duration.ofSeconds(20);
   private static final Duration OFTEN = Duration.ofSeconds(5);
   private static final Duration SELDOM = Duration.ofMinutes(1);
@@ -41,7 +41,7 @@ final class Rounds {
   private final CheckupRounds needed;
   private final CheckupRounds missed;
 
-  Rounds(
+  WorkerCheckups(
       TasukiConfiguration configuration,
       WorkflowServiceStubs temporal,
       Journal journal,
@@ -53,14 +53,14 @@ final class Rounds {
             List.of(
                 new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
                 JournalCheckup.of(journal)),
-            Rounds::warn);
+            WorkerCheckups::warn);
     List<Checkup> others = new ArrayList<>();
     others.add(
         new AttributesCheckup(new Namespace(temporal, configuration.temporal()), Locale.ENGLISH));
     configuration.clusters().values().stream()
         .filter(cluster -> served(configuration.worker(), cluster))
         .forEach(cluster -> others.add(ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH)));
-    this.missed = new CheckupRounds(checkups, others, Rounds::warn);
+    this.missed = new CheckupRounds(checkups, others, WorkerCheckups::warn);
   }
 
   private static boolean served(Management worker, Cluster cluster) {
