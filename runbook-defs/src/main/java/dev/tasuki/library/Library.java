@@ -123,8 +123,12 @@ public final class Library {
             .collect(Collectors.toSet());
     FilesChecker.Checked checked =
         FilesChecker.check(List.of(own, shipped), catalogue, configuration);
-    checked.problems().stream()
-        .filter(problem -> !unwanted.contains(problem.place().file()))
+    List<Problem> found =
+        checked.problems().stream()
+            .filter(problem -> !unwanted.contains(problem.place().file()))
+            .toList();
+    ReplacedFiles.asWarnings(
+            found, () -> FilesChecker.check(List.of(shipped), catalogue, configuration).problems())
         .forEach(problems::add);
     SortedMap<String, CheckedRunbook> runbooks = new TreeMap<>(checked.runbooks());
     runbooks.values().removeIf(runbook -> unwanted.contains(runbook.source().file()));

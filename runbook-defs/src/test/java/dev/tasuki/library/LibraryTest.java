@@ -12,6 +12,7 @@ import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.Severity;
 import dev.tasuki.trigger.TriggerMatcher;
 import dev.tasuki.yaml.SourceText;
 import java.io.IOException;
@@ -150,8 +151,15 @@ final class LibraryTest {
     assertThat(library.find("node-replace").orElseThrow().definition().title()).isEqualTo("Mine");
     assertThat(library.find("broken")).isEmpty();
     assertThat(library.problems())
+        .filteredOn(problem -> problem.severity() == Severity.ERROR)
         .isNotEmpty()
         .allMatch(problem -> problem.place().file().endsWith("broken.yaml"));
+    // It starts the shipped node-replace, with parameters that this one lacks.
+    assertThat(library.find("incident-initial-response")).isEmpty();
+    assertThat(library.problems())
+        .filteredOn(problem -> problem.place().file().endsWith("incident-initial-response.yaml"))
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.hint().orElseThrow()).contains("rename yours"));
   }
 
   @Test
