@@ -87,13 +87,13 @@ final class RunbookPagesTest {
                             List.of("`" + name.group(1) + "`", trigger.source(), link(it.id()))));
   }
 
-  /** Of a line {@code names = ids}. */
+  /** Of a line {@code names = ids}. What no runbook serves names a page of the manual. */
   private static List<String> served(String line) {
     String[] sides = line.split(" = ", -1);
     String links =
         Stream.of(sides[1].split(" ", -1))
-            .filter(id -> SHIPPED.find(id).isPresent())
-            .map(RunbookPagesTest::link)
+            .filter(id -> id.endsWith(".md") || SHIPPED.find(id).isPresent())
+            .map(id -> id.endsWith(".md") ? "[%1$s](../%1$s)".formatted(id) : link(id))
             .collect(Collectors.joining(", "));
     return List.of(sides[0], links.isEmpty() ? "not yet" : links);
   }
