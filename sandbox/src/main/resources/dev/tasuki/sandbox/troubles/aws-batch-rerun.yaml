@@ -15,7 +15,8 @@ aws:
     - { operation: "batch:ListJobs", answer: { jobSummaryList: [] } }
     - operation: batch:SubmitJob
       create: jobs/again-$ROUND
-      set: { jobId: again-$ROUND, jobName: "${request.jobName}", status: RUNNING, parameters: "${request.parameters}" }
+      set: { jobId: again-$ROUND, jobName: "${request.jobName}", status: RUNNING, parameters: "${request.parameters}",
+             createdAt: 32503680000000 }    # after any request, so that the probe finds it
       then: [{ after: 3s, set: { status: SUCCEEDED } }]
       answer: { jobId: again-$ROUND, jobName: "${request.jobName}" }
 watch:
