@@ -84,7 +84,14 @@ class RoleSessionsTest {
 
   private static String approvedBy(String... people) {
     return SessionNames.of(
-            RUN, new Proven(false, "ichiro", List.of(people), Optional.empty(), Optional.empty()))
+            RUN,
+            new Proven(
+                false,
+                "ichiro",
+                List.of(people),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()))
         .source();
   }
 

@@ -137,7 +137,8 @@ final class AccountUnderTest implements AutoCloseable {
   private record ApprovedStep(ActionCall call) implements Attempt {
     @Override
     public Proven proven() {
-      return new Proven(false, "ichiro", List.of("aiko"), Optional.empty(), Optional.empty());
+      return new Proven(
+          false, "ichiro", List.of("aiko"), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Override

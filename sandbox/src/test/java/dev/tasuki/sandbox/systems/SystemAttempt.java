@@ -48,7 +48,7 @@ final class SystemAttempt implements Attempt {
 
   @Override
   public Proven proven() {
-    return new Proven(false, "taro", List.of(), Optional.empty(), alert);
+    return new Proven(false, "taro", List.of(), Optional.empty(), alert, Optional.empty());
   }
 
   @Override
