@@ -7,7 +7,7 @@ aws:
     - { operation: "route53:CreateHostedZone", with: { Name: shop$ROUND.example, CallerReference: failover-$ROUND }, as: zones/shop }
     - operation: route53:ChangeResourceRecordSets
       with:
-        HostedZoneId: ${resources.zones.shop.HostedZone.Id}
+        HostedZoneId: '${resources.zones.shop.HostedZone.Id.replace("/hostedzone/", "")}'
         ChangeBatch:
           Changes:
             - Action: CREATE
@@ -18,7 +18,7 @@ aws:
                 { Name: api.shop$ROUND.example., Type: A, SetIdentifier: osaka, Weight: 0, TTL: 1, ResourceRecords: [{ Value: 192.0.2.2 }] }
 watch:
   zone: { resource: zones/shop }
-  records: { operation: "route53:ListResourceRecordSets", with: { HostedZoneId: "${vars.zone.HostedZone.Id}" } }
+  records: { operation: "route53:ListResourceRecordSets", with: { HostedZoneId: '${vars.zone.HostedZone.Id.replace("/hostedzone/", "")}' } }
   api: /apis/apps/v1/namespaces/standby-$ROUND/deployments/api
 arrange:
   - apply:
