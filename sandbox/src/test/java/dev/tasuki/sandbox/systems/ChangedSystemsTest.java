@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.alert.AlertState;
+import dev.tasuki.catalogue.alert.ListSilences;
 import dev.tasuki.catalogue.alert.QueryAlerts;
 import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
@@ -62,6 +63,7 @@ final class ChangedSystemsTest {
         new Use<>(QueryAlerts.CONTRACT, new QueryAlerts.Input(labels, true, "")),
         new Use<>(Silence.CONTRACT, new Silence.Input("k", Duration.ofHours(1), labels, "")),
         new Use<>(Unsilence.CONTRACT, new Unsilence.Input("k", "")),
+        new Use<>(ListSilences.CONTRACT, new ListSilences.Input(List.of(), "")),
         new Use<>(
             QueryPrometheus.CONTRACT,
             new QueryPrometheus.Input("up", labels, Optional.empty(), Optional.empty(), "")),
