@@ -1,8 +1,12 @@
 texts: ja
 title: エラーやスロットリングが続く Lambda 関数の復旧
 summary: >-
-  承認後に、直近 1 日のリリースの切り戻し、メモリまたはタイムアウトの倍増、予約済み同時実行数の倍増のいずれか 1 つを行い、設定は実行後も残します。
-  その後、実際の呼び出しを監視します。skipRecords を指定すると、代わりに、必ず失敗するレコードをストリームが読み飛ばせるようにします。
+  承認後に変更を 1 つだけ行って残し、実際の呼び出しを監視します。
+  エラーには、エイリアスの toVersion への切り替え、カナリアの除去（時期を問わず）、直近 1 日のリリースの切り戻しのうち、最初に該当するものを行います。
+  $LATEST が稼働中なら、使い切っているメモリを、そうでなければ到達しているタイムアウトを倍にします。
+  スロットリングだけなら、設定済みの予約済み同時実行数を倍にします。
+  skipRecords を指定すると、代わりに、必ず失敗するレコードをストリームが読み飛ばせるようにします。
+  その場合も、エラー率が normal 以下でスロットリングがなければ何もしません。
   DLQ の再処理は手動で対応します。SQS なら third-party-outage-degrade を参照してください。
 symptoms.1: リリース後に Lambda がエラーになる
 symptoms.2: 関数がスロットリングされる
@@ -15,7 +19,7 @@ parameters.skipRecords: 不正なレコードで Kinesis や DynamoDB のスト�
 parameters.region: リージョン。空なら対象のリージョン
 parameters.normal: 平常時のエラー率（%）
 parameters.steady: 最後に正常を保つべき時間
-finish-1.message: 直近 10 分のエラー率は ${steps.rate.percent} % で、スロットリングはありません。イベントソースを確認してください。
+finish-1.message: 直近 10 分のエラー率は ${steps.rate.percent} % で、スロットリングはありません。イベントソースを確認してください。失敗が少なくても不正なレコードでストリームが止まっている場合は、skipRecords=true と normal=0 で開始してください。
 finish-2.message: >-
   ${params.name} のエラー率は ${steps.rate.percent} %、スロットリングは ${steps.rate.throttled} 件です。
   バージョン ${steps.fn.version}（${steps.fn.modified}）に適用できる対処はありません。
@@ -30,6 +34,6 @@ rollBack.title: ${steps.fn.alias} をバージョン ${vars.version} に切り�
 rollBack.gate: >-
   ${params.name}:${steps.fn.alias} の全呼び出しをバージョン ${vars.version} に向けますか？
   現在のエラー率は ${steps.rate.percent} % です。
-succeeds.title: 変更後の呼び出しが成功するまで確認
+succeeds.title: エラー率が平常に戻るか、スロットリングがなくなるまで確認
 finish-3.message: ${params.name} は復旧しました。変更をコードに反映し、DLQ を確認してください。
 rollForward.title: エイリアスの向き先を元に戻す

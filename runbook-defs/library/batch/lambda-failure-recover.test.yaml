@@ -85,6 +85,18 @@ cases:
       inputs:
         limit/widen: { params: { reservedConcurrentExecutions: 10 } }
         limit/widen/undo/narrow: { params: { reservedConcurrentExecutions: 5 } }
+  - name: a function works once no call is throttled
+    answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 } }
+    people: [ { at: limit/widen, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [limit/widen] }
+  - name: throttles that go on are not taken for normal errors
+    params: { steady: 1m, normal: 5 }
+    answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
+               succeeds: { value: 0.04, points: [ { at: now+5m } ] } }
+    people:
+      - { at: limit/widen, by: hanako, approve: true }
+      - { at: succeeds, by: taro, choose: abort, leave: true, reason: still throttled }
+    expect: { outcome: aborted, ran: [limit/widen] }
   - name: a function that was switched off stays off
     answers: { errors: {}, throttles: { sum: 90 } }
     expect: { outcome: handed-over, ran: [] }

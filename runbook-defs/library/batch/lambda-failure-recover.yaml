@@ -3,9 +3,11 @@ title: Recover a Lambda function that fails or is throttled
 category: batch
 owner: "@platform-sre"
 summary: >-
-  Makes one change if a person agrees, and leaves it in place: takes back a release of the last day, doubles the memory or
-  the timeout that calls run into, or doubles the reserved concurrency. Then it watches real calls. With skipRecords it lets a
-  stream pass the records that always fail instead. A person sends dead letters again; see third-party-outage-degrade for SQS.
+  Makes one change if a person agrees, leaves it in place, and then watches real calls. For errors it takes the first that
+  fits: it points the alias at toVersion, removes a canary of any age, or takes back a release of the last day; if $LATEST
+  runs, it doubles the memory that calls use up, or else the timeout that they reach. For throttles alone it doubles a reserved
+  concurrency. With skipRecords it lets a stream pass the records that always fail instead. It does nothing, even then, if errors
+  are "normal" and no call is throttled. A person sends dead letters again; see third-party-outage-degrade for SQS.
 symptoms: [Lambda errors after a release, function is throttled, function times out, function runs out of memory]
 target: account
 max-duration: 45m                         # waits, holds and waiting for people do not count
@@ -21,7 +23,7 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
   steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long calls must succeed at the end }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute
   - source: cloudwatch
     when: >-
       alert.labels.namespace == "AWS/Lambda" && has(alert.labels.FunctionName) && alert.labels.metric in
@@ -31,13 +33,15 @@ triggers:
             region: "${alert.region}" }
     start: propose
 
-preflight:
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - { id: rate, run: lambda-failures,
       with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
   - when: steps.rate.percent <= params.normal && steps.rate.throttled == 0
     finish:
       outcome: no-action
-      message: In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Look at the event source.
+      message: >-
+        In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Look at the event source.
+        If a bad record blocks a stream although few calls fail, start with skipRecords=true and normal=0.
   - { id: fn, run: lambda-state,
       with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
 
@@ -117,12 +121,13 @@ act:
 verify:
   - set: { changed: now }
   - id: succeeds
-    title: Calls after the change succeed
+    title: Errors are back to normal, or throttles have ended
     action: aws.metric
     with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}",
             dimensions: "${steps.rate.dimensions}",
             region: "${params.region}" }
-    until: result.points.exists(p, p.at > vars.changed) && result.value * 100.0 <= params.normal
+    until: >-                             # the value is a share of the calls; no share of throttles is normal
+      result.points.exists(p, p.at > vars.changed) && result.value * 100.0 <= (vars.fails ? params.normal : 0.0)
     every: ${min([params.steady, duration("1m")])}
     stable: ${params.steady}
     within: 25m

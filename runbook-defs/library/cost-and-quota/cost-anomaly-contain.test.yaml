@@ -42,6 +42,28 @@ cases:
   - name: instances under attack are kept as evidence
     answers: { threats: { findingIds: [f1] } }
     expect: { outcome: refused, ran: [], message: destroy evidence }
+  - name: a finding on the fifty-first instance counts too
+    answers:
+      running:
+        reservations:
+          - instances: [
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now }, { launchTime: now },
+              { instanceId: i-miner, launchTime: now, rootDeviceType: ebs } ]
+      suspects/batches.1/threats: { findingIds: [f1] }
+    expect: { outcome: refused, ran: [], message: has 1 severe }
+  - name: findings that cannot be read rule no attack out
+    mode: diagnose
+    answers: { threats: { error: denied } }
+    expect: { outcome: done, message: an attack is not ruled out }
   - name: a group is capped, and an anomaly that goes on is handed over
     params: { only: [], group: web }
     answers: { later/anomalies: { anomalies: [ { anomalyId: gpu, anomalyEndDate: "2026-01-07" } ] } }

@@ -3,11 +3,13 @@ title: Stop the instances behind a sudden rise in cost
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Says what costs more. If a person agrees, it tags and stops up to 20 instances that began with the anomaly, and after
-  a question of its own caps a group that you name. Tags, stops and cap stay. It spares nodes, members of groups, old
-  instances that were only started again, and what is tagged as production or tasuki:keep. Three days later it looks
-  again. With "planned" it tells Cost Explorer that the cost is meant instead. It deletes nothing and stops no database:
-  deleting, other services, budgets and commitments are left to a person.
+  Says what costs more, and looks in one region for instances of those types that were started since the day before the
+  anomaly. Asking each time, it first caps a group that you name, which terminates what the group has gained since the
+  question, and then tags and stops the instances. Tags, stops and cap stay; three days later it looks again. It spares
+  nodes, members of groups, Spot, old instances that were only started again, and what is tagged as production or
+  tasuki:keep. It refuses to stop more than 20. With "planned" it only tells Cost Explorer that the cost is meant. If
+  GuardDuty has a severe finding on a new instance, it refuses everything. It stops no database: deleting, other
+  services, budgets and commitments are left to a person.
 symptoms: [AWS bill jumps, forgotten test instances, Auto Scaling runs away]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
@@ -19,7 +21,7 @@ parameters:
   group: { type: string, optional: true, max: 255, description: An Auto Scaling group to cap at its present size }
   planned: { type: bool, default: false, description: The cost is meant; stop nothing }
   recheck: { type: duration, default: 3d, min: 5s, max: 7d, description: When to look at the cost again }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
   - source: eventbridge
     when: alert.name == "Anomaly Detected" && alert.labels.source == "aws.ce"
     target: ${alert.account}
@@ -47,7 +49,7 @@ preflight:
       since: ${timestamp(vars.day + "T00:00:00Z") - duration("24h")}
       region: ${vars.region}
 
-decide:
+decide:                                   # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - set: { chosen: "steps.suspects.stoppable.filter(i, i.id in params.only.orValue([i.id]))" }
   - set: { ids: "vars.chosen.map(i, i.id)", names: 'vars.chosen.map(i, i.text).join(", ")' }
   - assert: steps.suspects.threats in ["0", "?"]

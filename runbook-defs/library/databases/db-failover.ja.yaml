@@ -6,7 +6,7 @@ summary: >-
   接続は通常 1〜2 分切れます。
   フェイルバックはしません。
   グローバルデータベースは別リージョンへ切り替え、書き込みを失うのは allowDataLoss を指定した場合だけです。
-  ElastiCache ではクラスターモードが無効な場合にレプリカを昇格します。
+  ElastiCache ではクラスターモードが無効な場合にレプリカを昇格します。未複製の書き込みは失われ、その間は自動フェイルオーバーが無効になります。
   MemoryDB は自動でフェイルオーバーするため完了を待ち、訓練の場合だけ手動で開始します。
 symptoms.1: データベースが応答しない
 symptoms.2: ライターがハングしている
@@ -14,13 +14,13 @@ symptoms.3: DB 接続がタイムアウトする
 parameters.database: AWS での識別子
 parameters.kind: 識別子の種類
 parameters.region: 空なら対象のリージョン。global では切り替え先
-parameters.heir: 昇格するリーダー。空なら最適なもの
+parameters.heir: 昇格するリーダー。空なら最適なもの。RDS for MySQL では RDS が選択
 parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）。グローバルデータベースには適用されない
 parameters.despite: フェイルオーバーを止めずに許容する状態（unknown-lag、no-backup、pending-change）。承認者に表示
 parameters.allowDataLoss: データ損失を許容（global でプライマリのリージョンが停止している場合）
 parameters.alarm: 障害を示す CloudWatch アラーム
-parameters.steady: 最後に available を保つべき時間
-parameters.probeSchema: 書き込みを試すデータベース。空なら試さない
+parameters.steady: 最後に available を保つべき時間（cluster と instance のみ）
+parameters.probeSchema: 書き込みを試すデータベース（cluster と instance のみ）。空なら試さない
 parameters.probeHost: アプリケーションの接続先（プロキシ経由の場合）
 parameters.probeLogin: 書き込み確認用のユーザーとパスワード
 global.title: 承認後にグローバルデータベースを別リージョンへ切り替えて終了
@@ -37,12 +37,15 @@ finding.message: >-
   実行すると ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーします。
   直近のイベント: ${listed(steps.events.last.orValue("参照できません"), "2 時間以内になし")}。
   AWS の障害情報: ${size(steps.around.awsIssues)} 件。
-  負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。
-failover.title: ${steps.db.name} を ${steps.db.heir} へフェイルオーバー
+  負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。${
+  steps.db.isCluster && steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、別のリーダーになることがあります。" : ""}
+failover.title: ${steps.db.name} をフェイルオーバー
 failover.gate: >-
   ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーしますか？
   すべての接続が切れ、実行中のトランザクションはロールバックされます。
-  許容するリスク: ${listed(params.despite, "なし")}。
+  許容するリスク: ${listed(params.despite, "なし")}。${
+  !steps.db.isCluster ? "インスタンスを再起動するため、再起動待ちのパラメータも適用されます。"
+  : steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、遅延を確認していない別のリーダーになることがあります。" : ""}
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。
 findingRisky.message: >-

@@ -77,6 +77,13 @@ cases:
       moved: { dbInstances: [ { dbInstanceStatus: available, availabilityZone: two } ] }
     people: [ { at: failover, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [failover/reboot], states: { writable/mysql: done } }
+  - name: diagnose says that a cluster of RDS for MySQL chooses its writer
+    mode: diagnose
+    answers:
+      db/cluster: { dbClusters: [ { engine: mysql, status: available, latestRestorableTime: now,
+                                    dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] } ] }
+      db/lag: { found: true, value: 1 }
+    expect: { outcome: done, ran: [], message: may take another reader }
   - name: an ill reader is no reason to fail over
     params: { database: b, kind: instance }
     answers: { db/instance: { dbInstances: [ { dbClusterIdentifier: orders } ] } }

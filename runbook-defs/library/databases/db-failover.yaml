@@ -3,10 +3,10 @@ title: Fail a database over to its replica
 category: databases
 owner: "@platform-sre"
 summary: >-
-  For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over
-  once. All connections break, usually for a minute or two. It never fails back. A global database moves to another
-  region instead, and loses writes only with allowDataLoss. In ElastiCache it promotes a replica, unless cluster mode
-  is on. MemoryDB fails over by itself: it waits for that, and starts a failover only in a drill.
+  For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over once. All connections
+  break, usually for a minute or two. It never fails back. A global database moves to another region instead, and loses writes only with
+  allowDataLoss. In ElastiCache without cluster mode it promotes a replica: writes that this lacks are lost, and automatic failover is off
+  meanwhile. MemoryDB fails over by itself: it waits for that, and starts a failover only in a drill, which is a run started for practice.
 symptoms: [database does not answer, writer hangs, database connections time out]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
@@ -15,17 +15,17 @@ parameters:
   database: { type: name, description: Its identifier in AWS }
   kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: What it identifies }
   region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
-  heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best }
+  heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best. RDS for MySQL chooses by itself }
   maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind; not used for a global database }
   despite: { type: list, of: string, default: [], max: 3,
              description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
   allowDataLoss: { type: bool, default: false, description: For a global database whose primary region is down }
   alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
-  steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long it must be available at the end }
-  probeSchema: { type: string, default: "", description: The database in which to try a write; empty tries none }
+  steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long a cluster or instance must stay available; not for other kinds }
+  probeSchema: { type: string, default: "", description: The database of a cluster or instance in which to try a write; empty tries none }
   probeHost: { type: string, optional: true, description: What applications connect to if that is a proxy }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
   - source: cloudwatch                    # not replica lag: a replica that lags is the one not to promote
     when: >-
       alert.labels.namespace in ["AWS/RDS", "AWS/DocDB", "AWS/Neptune"]
@@ -50,7 +50,7 @@ triggers:
     with: { database: '${alert.labels.entity.split(":")[6]}', region: '${alert.labels.entity.split(":")[3]}',
             kind: '${{"db": "instance", "cluster": "cluster", "replicationgroup": "elasticache"}[alert.labels.entity.split(":")[5]]}' }
 
-steps:
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - id: global
     title: Ask, move the global database to another region, and end
     when: params.kind == "global"
@@ -82,8 +82,7 @@ steps:
 
   # Where a failover does not help.
   - when: steps.db.status in ["failing-over", "rebooting"]
-    finish: { outcome: no-action,
-              message: "${steps.db.name} is ${steps.db.status} already. Look again in five minutes." }
+    finish: { outcome: no-action, message: "${steps.db.name} is ${steps.db.status} already. Look again in five minutes." }
   - assert: '!steps.db.status.matches("storage-full|incompatible|inaccessible|stop")'
     message: ${steps.db.name} is ${steps.db.status}. A replica would have the same trouble; mend that cause.
   - assert: params.database in [steps.db.name, steps.db.writer]
@@ -109,14 +108,17 @@ steps:
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
         ${steps.db.heir}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}. Open issues
-        of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.
+        of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.${
+        steps.db.isCluster && steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader." : ""}
 
-  # Change. If the answer of RDS is lost, a person is asked, so that it never fails over twice.
+  # Change. If the answer of RDS is lost, Tasuki itself holds the run and asks whether it happened, so it never fails over twice.
   - id: failover
-    title: Fail ${steps.db.name} over to ${steps.db.heir}
+    title: Fail ${steps.db.name} over
     gate: >-
       Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagInWords.en})?
-      All connections break, and open transactions are rolled back. Risks accepted: ${listed(params.despite, "none")}.
+      All connections break, and open transactions are rolled back. Risks accepted: ${listed(params.despite, "none")}.${
+      !steps.db.isCluster ? " The instance is rebooted, which also applies parameters that wait for a reboot."
+      : steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader, whose lag was not read." : ""}
     lock: database/${steps.db.name}
     guards:                               # same writer, little lag, a backup, no modification pending
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",

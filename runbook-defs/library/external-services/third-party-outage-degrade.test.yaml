@@ -50,6 +50,7 @@ cases:
     expect:
       outcome: done
       ran: [queues.0/retain, queues.1/retain, stop/each.0/switch, start/each.0/switch, canary/trickle, redrive/move]
+      message: set pay back to 96 hours, and the dead-letter queue to 96.
       inputs: { canary/halt: { params: { taskHandle: t0 } } }
 
   - name: the rest is not sent if one message of the trial returns

@@ -4,10 +4,10 @@ category: external-services
 owner: "@platform-sre"
 summary: >-
   For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14 days, stops the
-  consumers, waits for the partner, and starts them again. If 48 hours pass, they stay off and the run waits for a person.
-  Asking each time, it sends ten dead letters back as a trial, then the rest at a limited rate. The longer retention stays.
-  Messages still expire after 14 days. With "meanwhile" a person gets the task to switch a feature flag or provider, and
-  later to switch it back. A person also stops other consumers and contacts the partner.
+  consumers, waits for the partner, and starts them again. If 48 hours pass, all stays as it is and the run waits for a person.
+  Asking each time, it sends the dead letters back at a limited rate; of more than 20 it first sends about ten as a trial.
+  The longer retention stays, and messages still expire after 14 days. With "meanwhile" a person gets the task to switch a
+  feature flag or provider, and later to switch it back. A person also stops other consumers and contacts the partner.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
 lock: queue/${params.deadLetters}
@@ -21,7 +21,7 @@ parameters:
   region: { type: string, default: "", max: 30, description: The region that the alarm came from }
   rate: { type: int, default: 10, min: 1, max: 500, description: Dead letters to send back each second }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long it must stay healthy }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute
   - source: cloudwatch
     when: >-
       alert.labels.namespace == "AWS/SQS" && alert.labels.metric == "ApproximateNumberOfMessagesVisible"
@@ -30,7 +30,7 @@ triggers:
     with: { deadLetters: "${alert.labels.QueueName}", region: "${alert.region}" }
     start: propose
 
-preflight:
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - id: here
     assert: params.region in ["", target.region]
     message: The queue is in ${params.region}, and ${target.name} works in ${target.region}. Choose a target in that region.
@@ -101,7 +101,7 @@ act:
     gate: >-
       The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them
       again without another question once it has answered for ${params.steady}? The retention of that queue and of
-      ${params.deadLetters} is set to 14 days and stays so. Older messages expire.
+      ${params.deadLetters} is set to 14 days and stays so. A message is lost only when it becomes 14 days old.
     steps:
       - id: queues
         foreach: { in: "[steps.queue.url, steps.partner.queueUrl]", as: url }
@@ -135,5 +135,6 @@ act:
     finish:
       outcome: done
       message: >-
-        The partner answers, and ${params.deadLetters} is empty. Look for duplicates at the partner. The retention of
-        ${steps.sources.names[0]} was ${steps.queue.retentionHours} hours; set it back only once the backlog is gone.
+        The partner answers, and ${params.deadLetters} is empty. Look for duplicates at the partner.${steps.partner.up ? ""
+        : " Both queues now keep messages for 14 days. Once the backlog is gone, you may set " + steps.sources.names[0] + " back to "
+        + string(steps.queue.retentionHours) + " hours, and the dead-letter queue to " + string(steps.partner.retentionHours) + "."}

@@ -4,7 +4,8 @@ summary: >-
   コンテナがメモリ上限で強制終了される場合、承認後に上限を 1.5 倍にし、Pod を入れ替えます。
   新しい上限は残り、Argo CD の自動同期は Git に反映するまで停止したままにします。
   inPlace を指定すると稼働中の Pod だけをリサイズします。これは Flux や Operator の管理下でも使えます。
-  Eviction の場合は、承認後に終了済みの Pod を削除します。逼迫が続くノードには node-retire を提案します。
+  Eviction の場合は、承認後に Failed の Pod をすべて削除します。逼迫が続くノードには node-retire を提案します。
+  両方が起きている場合、1 回の実行で扱うのは片方です。稼働中で Ready でない Pod の異常を優先し、なければ新しいほうを扱います。
   メモリリークは手作業で対応します。オートスケーラーの上限には pod-pending-resolve を使います。
 symptoms.1: OOMKilled
 symptoms.2: 終了コード 137
@@ -27,10 +28,10 @@ byHand.message: >-
   ${vars.fault.pod} のコンテナ ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}、
   ${vars.oldMi == 0 ? "上限なし。確認するノード: " + vars.fault.node : "上限 " + string(vars.oldMi) + "Mi"}。リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中、Flux
   や Operator の管理下（inPlace を除く）では Tasuki は変更しません。${vars.owner.name}
-usual.title: 過去 1 週間のメモリ使用量を確認
+usual.title: この Pod 1 個のメモリ使用量を確認（最長 7 日間）
 finding.message: >-
   ${vars.app.workload} のコンテナ ${vars.fault.container} はメモリ上限 ${vars.oldMi}Mi
-  で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、使用量の p99 は
+  で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、この Pod の使用量の p99 は
   ${listed(steps.usual.mi.orValue(""), "未計測")}、最後のリリースは ${vars.app.release.at} です。実行すると上限を ${vars.newMi}Mi
   に上げます。メモリのグラフを確認してください。増え続けていればリークで、これは一次対応にすぎません。
 raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。Argo CD 管理下では自動同期を停止し、停止したままにします。

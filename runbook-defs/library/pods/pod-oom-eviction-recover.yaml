@@ -5,8 +5,9 @@ owner: "@platform-sre"
 summary: >-
   If a container is killed at its memory limit, raises the limit by half once a person agrees, which replaces the pods.
   The new limit stays, and Argo CD's auto-sync stays paused until you have put the limit into Git. With inPlace it resizes
-  only the running pods, also under Flux or an operator. If pods were evicted, asks to delete the ended ones. For a node that is
-  still under pressure it proposes node-retire. A leak is left to a person; for an autoscaler's maximum use pod-pending-resolve.
+  only the running pods, also under Flux or an operator. If pods were evicted, asks to delete all its failed pods. For a node that is
+  still under pressure it proposes node-retire. If both happened, a run treats one: that of a running pod that is not Ready, else the later.
+  A leak is left to a person; for an autoscaler's maximum use pod-pending-resolve.
 symptoms: [OOMKilled, exit code 137, pods are evicted, node has memory or disk pressure]
 target: cluster
 max-duration: 1h
@@ -23,8 +24,8 @@ parameters:
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   steady: { type: duration, default: 30m, min: 5s, max: 1h, description: How long it must stay healthy }
-triggers:                                 # KubePodCrashLooping does not say why; pod-crashloop-recover hands over
-  - source: alertmanager
+triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
+  - source: alertmanager                  # KubePodCrashLooping does not say why; pod-crashloop-recover hands over
     when: alert.name == "KubernetesContainerOomKiller"
     target: ${alert.labels.cluster}
     with: { namespace: "${alert.labels.namespace}", workload: "Pod/${alert.labels.pod}" }
@@ -41,7 +42,7 @@ triggers:                                 # KubePodCrashLooping does not say why
     target: ${alert.labels.ClusterName}
     with: { namespace: "${alert.labels.Namespace}", workload: "Pod/${alert.labels.FullPodName}" }
 
-preflight:
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - id: find
     title: Read the workload, its pods and its releases
     action: kubernetes.workload
@@ -86,7 +87,7 @@ act:
       { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", selector: "${vars.app.selector}",
         node: "${vars.fault.node}", why: "${vars.fault.message}" }
   - id: usual
-    title: How much memory did it use this week?
+    title: How much memory did this one pod use, in up to seven days?
     action: prometheus.query
     with:
       query: max(quantile_over_time(0.99, container_memory_working_set_bytes[7d])) / 1048576
@@ -100,7 +101,7 @@ act:
       outcome: done
       message: >-
         Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi:
-        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}, last release at
+        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use of this pod ${listed(steps.usual.mi.orValue(""), "not measured")}, last release at
         ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Look at the memory graph: if it
         only rises, that is a leak, and this only buys time.
   - lock: workload/${vars.app.namespace}/${vars.app.workload}

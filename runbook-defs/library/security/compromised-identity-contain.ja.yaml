@@ -1,12 +1,11 @@
 texts: ja
 title: 漏えいしたアクセスキー・ユーザー・ロールの封じ込め
 summary: >-
-  ID の操作履歴を保全します。
-  その後、都度承認を得て、キーの無効化、ロールのセッションの取り消し、全操作の拒否を行います。
+  ID の操作履歴を保全します。その後、都度承認を得て、ユーザーのキーを無効化するか、ロールのセッションを取り消します。
+  長期キーの指定がない場合、キーが認証情報を作成していた場合、履歴を読み切れない場合は、ユーザーの全操作も拒否します（IAM の履歴には、アカウントの regions に us-east-1 が必要です）。
+  denyAll を指定すると、ユーザーでもロールでも全操作を拒否します。
   何も削除せず、封じ込めは人が解除するまで残ります。
   ルートユーザー・Identity Center・SCP・攻撃者が作成したものの除去は手動で対応します。Kubernetes の権限には kubernetes-access-revoke を使います。
-  IAM の操作履歴を参照するには、アカウントの regions に us-east-1 が必要です。
-  ユーザーの履歴を読み切れない場合は、全操作の拒否について承認を求めます。
 symptoms.1: アクセスキーが漏えいした
 symptoms.2: 不明なアドレスからの API 呼び出し
 symptoms.3: ロールの認証情報が盗まれた
@@ -24,11 +23,13 @@ deactivate.gate: ${steps.who.name} の ${params.key} を無効化しますか？
 revoke.title: ${steps.who.name} のセッションを取り消し
 revoke.gate: ${steps.who.arn} の全セッションを取り消しますか？使用中の Pod とインスタンスは認証情報を再取得するまで失敗します。
 deny.title: ${steps.who.name} の全操作を拒否
-deny.gate: '${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。実行された操作: ${listed(steps.did.changes, "記録なし")}。'
+deny.gate: >-
+  ${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。${params.key == "" && steps.who.isRole
+  ? "セッションが行った操作は不明です。ロールに対する操作" : "実行された変更"}: ${listed(steps.did.changes, "記録なし")}。
 finish-2.message: ${steps.who.arn} のセッションと他の認証情報はまだ使えます。
 finish-3.message: 'まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。'
 unwatched.message: >-
-  ${steps.who.arn} の既存セッションは拒否されますが、ロール全体の呼び出しは監視していません。
+  ${steps.who.arn} の${vars.denyAll ? "セッションは新規も含めてすべて" : "既存セッションは"}拒否されますが、ロール全体の呼び出しは監視していません。
   漏えい経路を塞ぎ、新しいセッション・引き受けたロール・作成した認証情報を証跡のログで確認してください。
 unsure.message: >-
   ${steps.who.arn} ${params.key} は遮断しましたが、別のアクセス手段が残っている可能性があります。

@@ -23,8 +23,16 @@ cases:
     expect: { outcome: done, ran: [], message: deny the identity everything }
   - name: diagnose says that it would revoke the sessions of a role
     mode: diagnose
+    params: { identity: role/api, key: ASIAIOSFODNN7EXAMPLE }
+    expect: { outcome: done, ran: [], message: "Changes made with it: RunInstances. It would revoke all sessions" }
+  - name: diagnose does not take the calls on a role for what the role did
+    mode: diagnose
     params: { identity: role/api, key: "" }
-    expect: { outcome: done, ran: [], message: It would revoke all sessions }
+    expect: { outcome: done, ran: [], message: "is not known; search the trail's logs. It would revoke all sessions" }
+  - name: a role that is denied everything is said to get no new session that works
+    params: { identity: role/api, key: "", denyAll: true }
+    people: [ { at: deny, by: hanako, approve: true }, { at: deny, by: taro, approve: true } ]
+    expect: { outcome: handed-over, ran: [deny], message: "All sessions, old and new," }
   - name: a key is deactivated
     people: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [deactivate], inputs: { deactivate: { user: ci } } }
@@ -90,6 +98,18 @@ cases:
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
     people: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: inactive already, ran: [] }
+  - name: its own deactivation of the key does not end the run before the denial
+    answers:
+      did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] }
+      access-key-active/keys:             # read before and after the first question
+        - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
+        - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
+        - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
+    people:
+      - { at: deactivate, by: hanako, approve: true }
+      - { at: deny, by: hanako, approve: true }
+      - { at: deny, by: taro, approve: true }
+    expect: { outcome: done, ran: [deactivate, deny] }
   - name: a key that AWS found in public proposes it
     alert: { source: health, name: AWS_RISK_CREDENTIALS_EXPOSED, account: "111122223333",
              labels: { entity: AKIAIOSFODNN7EXAMPLE } }

@@ -3,14 +3,14 @@ title: Contain a stolen access key, user or role
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves what the identity did. Then, asking each time, it deactivates the key, revokes a role's sessions, or denies
-  the identity everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center,
-  SCPs and removing what the attacker made are left to a person; for Kubernetes use kubernetes-access-revoke. To see calls to IAM it needs
-  us-east-1 among the account's regions; where it cannot see all that a user did, it asks to deny everything.
+  Saves what the identity did. Then, asking each time, it deactivates a user's key, or revokes a role's sessions. It also denies a user everything if no
+  lasting key is named, the key made credentials, or not all calls can be read (IAM's need us-east-1 among the account's regions). With denyAll it denies
+  any user or role everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center, SCPs and removing what the
+  attacker made are left to a person; for Kubernetes use kubernetes-access-revoke.
 symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
 target: account
 max-duration: 6h                          # waits, holds and waiting for people do not count
-premise:                                  # checked again after approval; if false, the run ends
+premise:                                  # if false, the run ends; read only until the first change, so its own deactivation does not end it
   - access-key-active: { key: "${params.denyAll ? '' : params.key}" }
 parameters:
   identity: { type: string, default: "", pattern: "(root|(user|role)/[A-Za-z0-9+=,.@_-]{1,64})?",
@@ -20,7 +20,7 @@ parameters:
   denyAll: { type: bool, default: false, description: Deny the identity everything even where less would do }
   region: { type: string, default: "", max: 30, description: Where it was used; empty for the target's region }
   watch: { type: duration, default: 1h, min: 5s, max: 4h, description: How long to watch for further calls }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute
   - source: guardduty
     when: >-
       alert.labels.userType in ["IAMUser", "AssumedRole", "Root"] && (alert.name.startsWith("UnauthorizedAccess:IAMUser/")
@@ -46,7 +46,7 @@ triggers:
     with: { key: "${alert.labels.entity}" }
     start: propose
 
-preflight:
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - when: params.identity.matches("^root$|^role/AWSReservedSSO_")
     finish:
       outcome: handed-over
@@ -62,9 +62,7 @@ preflight:
 decide:
   - set:                                  # a user's sessions and new credentials outlive the key that made them
       hasKey: steps.who.lastingKey != ""
-      denyAll: >-
-        params.denyAll
-        || (!steps.who.isRole && (steps.who.lastingKey == "" || steps.did.madeCredentials || steps.did.unread != ""))
+      denyAll: params.denyAll || (!steps.who.isRole && (steps.who.lastingKey == "" || steps.did.madeCredentials || steps.did.unread != ""))
   - set: { revoke: steps.who.isRole && !vars.denyAll, mark: '"at-" + string(int(run.started))' }
   - id: finding
     when: run.mode == "diagnose"
@@ -93,7 +91,9 @@ act:                                      # an undo of these waits for a person'
         title: Deny ${steps.who.name} everything
         when: vars.denyAll
         gate:
-          ask: Deny ${steps.who.arn} everything? All that uses it stops. It was used for ${listed(steps.did.changes, "no recorded change")}.
+          ask: >-
+            Deny ${steps.who.arn} everything? All that uses it stops. ${params.key == "" && steps.who.isRole
+            ? "What its sessions did is not known. Calls on the role" : "Changes made with it"}: ${listed(steps.did.changes, "none recorded")}.
           on-denied: continue             # the key stays inactive
         action: aws.iam.contain-principal
         with: { principal: "${steps.who.arn}", incident: "${vars.mark}", mode: all }
@@ -122,8 +122,8 @@ verify:
     finish:
       outcome: handed-over
       message: >-
-        The old sessions of ${steps.who.arn} are denied, but the role as a whole was not watched. Close the leak, and
-        search the trail's logs for new sessions, for roles that it assumed and for credentials that it made.
+        ${vars.denyAll ? "All sessions, old and new," : "The old sessions"} of ${steps.who.arn} are denied, but the role as a whole was
+        not watched. Close the leak, and search the trail's logs for new sessions, for roles that it assumed and for credentials that it made.
   - id: meanwhile                         # it still worked while people decided, and CloudTrail shows calls late
     run: identity-activity
     with: { key: "${vars.denyAll ? '' : params.key}", arn: "${steps.who.arn}", region: "${params.region}",

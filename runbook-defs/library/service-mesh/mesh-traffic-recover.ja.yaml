@@ -4,6 +4,7 @@ summary: >-
   Service の VirtualService または HTTPRoute を確認し、承認後、同じルールの正常な宛先にトラフィックを移します。
   Ready な Pod がない宛先からは一度に、指定した宛先からは 10、50、100 % と段階的に移します。重みは残り、Argo CD の自動同期は停止したままです。
   代わりに、設定が古いプロキシや istiod の再起動、AuthorizationPolicy の一時停止もできます。
+  DENY を止めると通る通信が増えます。ALLOW を止めるとすべての呼び出し元が通り、他の ALLOW が残る場合は逆に通る通信が減ります。
   ルートのその他の変更、EnvoyFilter、メッシュのリビジョンは、人が管理元で元に戻します。
 symptoms.1: 503 no healthy upstream
 symptoms.2: カナリアがエラーを返す
@@ -37,6 +38,9 @@ sealed.evidence: 変更前の宛先と重み
 move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
-unchecked.message: 変更は完了しましたが、エラー率は未確認です。手作業で確認してください。重みを変えた場合は、自動同期の再開前に Git に反映してください。
+unchecked.message: >-
+  変更は完了しましたが、エラー率は未確認です。手作業で確認してください。${params.restart == ""
+  ? "新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。" : ""}
 moved.message: トラフィックを移しました。新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。
 move.title: トラフィックを移行
+restarted.message: ${params.restart} を再起動し、${params.service} のエラー率は 0.1 % 未満です。ルートは変更していません。

@@ -124,7 +124,7 @@ cases:
       events: {}
     people:
       - { at: proxies/restart, by: hanako, approve: true }
-    expect: { outcome: done, ran: [proxies/restart] }
+    expect: { outcome: done, ran: [proxies/restart], message: web is restarted }
 
   - name: a restart that stops all pods is refused
     params: { restart: web }

@@ -5,15 +5,16 @@ owner: "@platform-sre"
 summary: >-
   Reads the VirtualService or HTTPRoute of a Service. Once people agree, moves traffic to the healthy destination of the same
   rule: at once from one without Ready pods, in steps of 10, 50 and 100 % from one that you name. The weights stay, and Argo CD's
-  auto-sync stays paused. Instead it can restart stale proxies or istiod, or suspend an AuthorizationPolicy for a while.
+  auto-sync stays paused. Instead it can restart stale proxies or istiod, or suspend an AuthorizationPolicy for a while:
+  without a DENY policy more gets through; without an ALLOW policy every caller does, or, if another ALLOW remains, fewer.
   A person reverts other edits of routes, EnvoyFilters and mesh revisions at their source.
 symptoms: [503 no healthy upstream, canary returns errors, Istio or Linkerd 5xx, proxy configuration is stale]
 target: cluster
 max-duration: 1h
 lock: mesh/${params.namespace}/${params.service}
 premise:                                  # checked again after approval; if false, the run ends
-  - mesh-route-fails:
-      { namespace: "${params.namespace}", service: "${params.service}", from: "${params.from}", restart: '${params.restart + params.suspend != ""}' }
+  - mesh-route-fails: { namespace: "${params.namespace}", service: "${params.service}", from: "${params.from}",
+                        restart: '${params.restart != "" || params.suspend != ""}' }    # these two do not depend on the route
 parameters:
   namespace: { type: name, description: Its namespace }
   service: { type: name, description: The Service whose requests fail }
@@ -25,7 +26,7 @@ parameters:
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   hold: { type: duration, default: 5m, min: 5s, max: 15m, description: How long to watch after each step }
   steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long Istio's errors must stay under 0.1 % }
-triggers:                                 # the rules have to sum by the labels that are read here
+triggers:                                 # "start: propose" diagnoses, and a person may then execute; the rules have to sum by the labels read here
   - source: alertmanager
     when: alert.name in ["IstioHigh5xxErrorRate", "IstioHigh4xxErrorRate"] && alert.labels.destination_service_name != ""
     target: ${alert.labels.cluster}
@@ -42,7 +43,7 @@ triggers:                                 # the rules have to sum by the labels 
     with: { namespace: istio-system, service: istiod, restart: istiod }
     start: propose
 
-steps:
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - { id: single, assert: 'params.restart == "" || params.suspend == ""', message: Give either "restart" or "suspend". }
   - { id: control, run: mesh-plane-runs }
   - { id: policy, when: params.suspend != "", run: mesh-policy-suspend,          # asks, and ends the run
@@ -134,9 +135,13 @@ steps:
     when: "!steps.errors.checked"
     finish:
       outcome: done
-      message: The change is made, but the error rate was NOT checked. Look at it. Put any new weights into Git before auto-sync resumes.
+      message: >-
+        The change is made, but the error rate was NOT checked. Look at it.${params.restart == ""
+        ? " Put the new weights into Git; if Argo CD's auto-sync was paused, switch it on after that." : ""}
   - id: moved
     when: params.restart == ""
     finish:
       outcome: done
       message: The traffic is moved. Put the new weights into Git; if Argo CD's auto-sync was paused, switch it on after that.
+  - id: restarted
+    finish: { outcome: done, message: "${params.restart} is restarted, and the error rate of ${params.service} is under 0.1 %. No route was changed." }

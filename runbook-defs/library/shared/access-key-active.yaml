@@ -12,4 +12,6 @@ steps:
         action: aws.call
         with: { service: iam, operation: ListAccessKeys, params: { userName: "${steps.holder.userName}" } }
       - assert: steps.keys.accessKeyMetadata.exists(k, k.accessKeyId == params.key && k.status == "Active")
-        message: ${params.key} is inactive already. Sessions made with it work until its user is denied everything.
+        message: >-
+          ${params.key} is inactive already, but sessions made with it still work. To deny its user everything,
+          start compromised-identity-contain with denyAll=true.

@@ -37,22 +37,28 @@ steps:
       - id: detectors
         action: aws.call
         with: { service: guardduty, operation: ListDetectors, region: "${params.region}" }
-      - id: threats
+      - id: batches                       # GuardDuty takes 50 ids in one request
         when: size(steps.detectors.detectorIds.orValue([])) > 0
-        action: aws.call
-        with:
-          service: guardduty
-          operation: ListFindings
-          region: ${params.region}
-          params:
-            detectorId: ${steps.detectors.detectorIds.orValue([]).join("")}
-            findingCriteria:
-              criterion:
-                resource.instanceDetails.instanceId: { equalsValue: "${chunks(vars.recent.map(i, i.id), [50])[0]}" }
-                service.archived: { equalsValue: ["false"] }
-                severity: { greaterThanOrEqual: 7 }
+        foreach: { in: "chunks(vars.recent.map(i, i.id), [50])", as: ids }
+        steps:
+          - id: threats
+            action: aws.call
+            with:
+              service: guardduty
+              operation: ListFindings
+              region: ${params.region}
+              params:
+                detectorId: ${steps.detectors.detectorIds.orValue([]).join("")}
+                findingCriteria:
+                  criterion:
+                    resource.instanceDetails.instanceId: { equalsValue: "${ids}" }
+                    service.archived: { equalsValue: ["false"] }
+                    severity: { greaterThanOrEqual: 7 }
+  - set:
+      severe: sum([0] + steps.batches.orValue([]).map(b, size(b.steps.threats.findingIds.orValue([]))))
+      allRead: steps.batches.hasValue() && steps.batches.orValue([]).all(b, b.steps.threats.findingIds.hasValue())
 outputs:
   stoppable: vars.recent.filter(i, i.spared == "false")
   spared: size(vars.recent.filter(i, i.spared == "true"))
   groups: distinct(vars.recent.map(i, i.group)).filter(g, g != "")
-  threats: steps.threats.findingIds.optMap(ids, string(size(ids))).orValue("?")
+  threats: 'vars.severe > 0 || vars.allRead ? string(vars.severe) : "?"'

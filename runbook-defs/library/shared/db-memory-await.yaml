@@ -16,7 +16,7 @@ steps:
       first: result.clusters[0].shards[0].name
       alone: result.clusters[0].shards.filter(s, size(s.nodes) < 2).map(s, s.name)
       ill: flatten(result.clusters[0].shards.map(s, s.nodes.filter(n, n.status != "available").map(n, n.name)))
-  - id: finding
+  - id: finding                           # run.drill: a person has started the run for practice
     when: run.mode == "diagnose" || !run.drill && size(steps.shards.ill) == 0
     finish:
       outcome: handed-over

@@ -4,8 +4,14 @@ parameters.arn: ユーザーまたはロールの ARN
 parameters.key: 漏えいしたアクセスキーの ID。空でも可
 parameters.denyAll: 全操作を拒否する
 parameters.addresses: 使用元のアドレス
-parameters.changes: 実行された変更
+parameters.changes: 実行された変更。キーの指定がないロールでは、ロールに対する操作
 parameters.unread: 履歴を読み切れなかったリージョン
+wholeRole.message: >-
+  過去 7 日間に ${params.arn} を引き受け・参照・変更したアドレス: ${listed(params.addresses, "記録なし")}。ロールに対する操作: ${listed(params.changes, "記録なし")}。
+  セッションが行った操作は不明です。証跡のログで確認してください。
+  実行するとロールの${params.denyAll ? "全操作を拒否します" : "全セッションを取り消します"}。
+  ${params.denyAll ? "人が解除するまで" : "認証情報を再取得するまで"}失敗するため、このロールを使う Pod とインスタンスを確認してください。
+  ${params.unread == "" ? "" : "リージョン " + params.unread + " の履歴は読み切れませんでした。"}
 everything.message: >-
   過去 7 日間の ${(params.arn + " " + params.key).trim()} の使用元: ${listed(params.addresses, "記録なし")}。実行された変更: ${listed(params.changes, "記録なし")}。
   他の認証情報も使われている可能性があるため、実行すると長期キーの指定があれば無効化し、全操作を拒否します。

@@ -5,9 +5,19 @@ parameters:
   key: { type: string, description: The id of the stolen access key; may be empty }
   denyAll: { type: bool, description: It would be denied everything }
   addresses: { type: string, max: 4000, description: From where it was used }
-  changes: { type: string, max: 4000, description: What it changed }
+  changes: { type: string, max: 4000, description: What it changed; of a role without a key the calls on that role }
   unread: { type: string, description: Regions whose calls were not all read }
 steps:
+  - id: wholeRole                         # CloudTrail finds the calls on a role, but not those of its sessions
+    when: params.key == "" && params.arn.contains(":role/")
+    finish:
+      outcome: done
+      message: >-
+        In seven days ${params.arn} was assumed, read or changed from ${listed(params.addresses, "no recorded address")}.
+        Calls on the role: ${listed(params.changes, "none recorded")}. What its sessions did is not known; search the trail's logs.
+        It would ${params.denyAll ? "deny the role everything" : "revoke all sessions of the role"}. Look at which pods and instances
+        use it, since they fail ${params.denyAll ? "until a person lifts that" : "until they get new credentials"}.
+        ${params.unread == "" ? "" : "Not all calls could be read in " + params.unread + "."}
   - id: everything
     when: params.denyAll
     finish:

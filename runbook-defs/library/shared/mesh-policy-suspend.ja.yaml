@@ -15,7 +15,7 @@ window.title: ポリシーを一時停止
 window.gate: ${steps.was.kind} ポリシー ${params.namespace}/${params.name} を最長 ${params.period} 停止しますか？${vars.effect.ja}。
 mark.title: dry-run の注釈を付与
 mark.undo: 最後に必ず適用を再開します。
-work.text: ${params.name} を ${params.period} の間停止しています。管理元で修正または削除し、回答すると早めに終了します。
+work.text: ${params.name} を ${params.period} の間停止しています。管理元で修正または削除してください。回答すると、その時点で一時停止を終了します。
 unmark.title: ポリシーの適用を再開
 late.message: 回答がないまま ${params.name} の一時停止が終わりました。未修正なら、リクエストは再び失敗します。
 over.message: ${params.name} の一時停止は終わりました。リクエストは未確認です。エラーの有無を確認してください。

@@ -51,7 +51,7 @@ steps:
         on-timeout: undo
       - id: work
         ask:
-          text: ${params.name} is suspended for ${params.period}. Mend or delete it at its source, and answer to end that early.
+          text: ${params.name} is suspended for ${params.period}. Mend or delete it at its source. Your answer ends the suspension at once.
           who: ["@owner"]
           within: ${params.period}
         on-timeout: continue

@@ -1,6 +1,8 @@
 block: partner-await
 title: Wait for the partner, with a fallback that a person switches on and off
-summary: Tasuki reaches no service of feature flags. The task is taken back when the partner is back, or when the run is undone.
+summary: >-
+  Tasuki reaches no service of feature flags. The task is taken back when the partner is back, or when the run is undone.
+  After 48 hours the run waits for a person, and the fallback stays on.
 parameters:
   url: { type: string, description: The partner's health URL }
   task: { type: text, max: 500, description: What a person does meanwhile; empty for nothing }
@@ -21,7 +23,7 @@ steps:
         until: result.ok
         every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
         stable: ${params.steady}
-        within: 48h
+        within: 48h                       # then the run is held here, inside the group, so "finally" does not run yet
     finally:
       - id: restore
         title: A person switches the fallback off

@@ -24,3 +24,4 @@ outputs:
   queueUrl: steps.dead.url
   arn: steps.dead.arn
   messages: steps.dead.messages
+  retentionHours: steps.dead.retentionHours

@@ -11,11 +11,11 @@ possible.message: >-
   IOPS）はこの手順では高速化できません。タイプかサイズを変更してください。
 finding.message: >-
   ${params.id} は ${vars.was.iops} IOPS、${vars.was.throughput} MiB/s
-  で、インスタンス側の上限超過は報告されていません。実行すると ${vars.iops} と ${vars.throughput}
+  で、インスタンス側の上限超過は報告されていません。実行するとスナップショットを取得し、${vars.iops} と ${vars.throughput}
   に上げます。バックアップなど、I/O の発生源を確認してください。
 faster.gate: >-
-  ${params.id} を ${vars.was.iops} IOPS から ${vars.iops} IOPS、${vars.throughput} MiB/s に上げますか？
-  以降の費用が増えます。
+  ${params.id} のスナップショットを取得し、${vars.was.iops} IOPS から ${vars.iops} IOPS、${vars.throughput} MiB/s に上げますか？
+  以降の費用が増え、スナップショットは残ります。
 modify.undo: EBS は数時間、次の変更を受け付けません。後で手作業で下げてください。
 faster.title: スナップショットを取得してボリュームを高速化
 modify.title: IOPS とスループットを引き上げ

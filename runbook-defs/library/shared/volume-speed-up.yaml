@@ -35,11 +35,13 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and its instance reports no limit. It would raise
-        them to ${vars.iops} and ${vars.throughput}. Look at what reads and writes so much, such as a backup.
+        ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and its instance reports no limit. It would take
+        a snapshot and raise them to ${vars.iops} and ${vars.throughput}. Look at what reads and writes so much, such as a backup.
   - id: faster
     title: Take a snapshot and speed the volume up
-    gate: Raise ${params.id} from ${vars.was.iops} to ${vars.iops} IOPS, with ${vars.throughput} MiB/s? It costs more from then on.
+    gate: >-
+      Take a snapshot of ${params.id}, and raise it from ${vars.was.iops} to ${vars.iops} IOPS, with ${vars.throughput} MiB/s?
+      It costs more from then on, and the snapshot stays.
     guards:
       - volume-modifiable: { id: "${params.id}" }
     steps:

@@ -28,11 +28,11 @@ steps:
       outcome: done
       message: >-
         ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete
-        the ended pods and check their replacements. Look at the requests of the workload.
+        its failed pods, evicted or not, and check their replacements. Look at the requests of the workload.
   - id: prune
-    title: Delete the pods that have ended
-    gate: The pressure on ${params.node} is over. Delete the pods of ${params.workload} that ended over 10 minutes ago?
-    action: kubernetes.prune-pods
+    title: Delete the pods that have failed
+    gate: The pressure on ${params.node} is over. Delete all pods of ${params.workload} that failed over 10 minutes ago, evicted or not?
+    action: kubernetes.prune-pods         # by default those in phase Failed that ended 10 minutes ago or earlier
     with: { namespace: "${params.namespace}", selector: "${params.selector}" }
   - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s } }
   - id: cleared

@@ -1,10 +1,9 @@
 texts: ja
 title: 容量や性能が不足したボリュームの拡張
 summary: >-
-  承認後、EBS のスナップショットを取得し、Pod を動かしたまま PVC を 1.5
-  倍に拡張します。縮小はできず、スナップショットは残ります。 need=speed では IOPS
-  とスループットを上げるか、EFS を Elastic に変更します。データは削除しません。
-  容量を使っている原因の調査と、PersistentVolume 以外のディスクは手作業で対応します。
+  承認後、EBS のスナップショットを取得し、Pod を動かしたまま PVC を 1.5 倍に拡張します。縮小はできず、スナップショットは残ります。
+  need=speed でもスナップショットを取得し、gp3・io1・io2 の IOPS とスループットを上げます。バーストクレジットが不足した EFS は、スナップショットなしで Elastic に変更します。
+  データは削除しません。バーストクレジットが枯渇した gp2 の gp3 への変更、容量を使っている原因の調査、PersistentVolume 以外のディスクは手作業で対応します。
 symptoms.1: ディスクの空き容量がない
 symptoms.2: 永続ボリュームの逼迫
 symptoms.3: inode の枯渇
@@ -15,6 +14,7 @@ parameters.need: 不足しているもの
 parameters.percent: 現在の値に対する新しい値の割合（%）
 parameters.full: 容量不足と見なす使用率（%）
 disk.title: 使用率を確認
+sizeless.message: ${params.volume} は EFS 上にあり、容量は自動で増えるため拡張は不要です。遅い場合は need=speed で開始してください。
 supported.message: ${params.volume} は EBS CSI ドライバーのボリュームではありません（「${steps.disk.id}」）。スナップショットを取得してディスクを拡張し、ホスト上でファイルシステムを広げてください。
 roomy.message: ${params.volume} の使用率は ${vars.used.ja} で、余裕があります。
 settled.message: ${params.volume} はすでに拡張中です。進まない場合は PVC のイベントと CSI ドライバーを確認してください。
@@ -40,3 +40,5 @@ unchecked.message: >-
   ${params.volume} は ${vars.newGi}Gi になりましたが、空き容量は未確認です。df で確認してください。サイズをマニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
 before.evidence: 変更前の PVC
+madeElastic.message: ${steps.disk.id} は Elastic スループットになり、読み書きの量に応じて課金されます。変更をコードに反映してください。
+spedUp.message: ${steps.disk.id} の性能の上限を引き上げました。費用は増えます。十分に速くなったか確認し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。

@@ -84,6 +84,7 @@ cases:
       - { at: speed/faster, by: hanako, approve: true }
     expect:
       outcome: done
+      message: delete the snapshot
       ran: [speed/snapshot/take, speed/modify]
       inputs: { speed/modify: { iops: 4500, throughput: 187 } }
 
@@ -99,6 +100,19 @@ cases:
     answers:
       volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
     expect: { outcome: done, message: "fs-01234567 depends on burst credits", ran: [] }
+
+  - name: nobody is told to enlarge EFS
+    answers:
+      volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
+    expect: { outcome: refused, message: grows by itself, ran: [] }
+
+  - name: the end says that elastic EFS is billed
+    params: { need: speed }
+    answers:
+      volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
+      switched: { fileSystems: [{ throughputMode: elastic, lifeCycleState: available }] }
+    people: [{ at: efs/elastic, by: hanako, approve: true }]
+    expect: { outcome: done, message: each GB is billed, ran: [efs/elastic] }
 
   - name: EFS becomes elastic, and an undo lets it burst again
     params: { need: speed }

@@ -3,10 +3,11 @@ title: Grow a volume that is full or too slow
 category: storage
 owner: "@platform-sre"
 summary: >-
-  Once people agree, takes a snapshot of a full EBS volume and grows its claim by half, while the pod
-  runs. A volume never shrinks again, and the snapshot stays. With need=speed it raises IOPS and
-  throughput instead, or makes EFS elastic. It deletes no data. Finding what fills the volume, and
-  disks that are no PersistentVolume, are left to a person.
+  Once people agree, takes a snapshot of a full EBS volume and grows its claim by half, while the pod runs. A volume
+  never shrinks again, and the snapshot stays. With need=speed it takes a snapshot too, and raises IOPS and throughput of
+  gp3, io1 or io2; EFS that lacks burst credits it makes elastic, without a snapshot. It deletes no data. Converting gp2
+  to gp3 when its burst credits are used up, finding what fills the volume, and disks that are no PersistentVolume are
+  left to a person.
 symptoms: [no space left on device, persistent volume is filling up, out of inodes, disk is slow, burst credits are used up]
 target: cluster
 max-duration: 6h
@@ -20,13 +21,13 @@ parameters:
   need: { type: string, default: space, choices: [space, speed], description: What it lacks }
   percent: { type: int, default: 150, min: 110, max: 300, description: The new value in percent of the present one }
   full: { type: int, default: 80, min: 10, max: 99, description: From this percentage on it counts as full }
-triggers:
+triggers:                                 # "start: propose" diagnoses, and a person may then execute
   - source: alertmanager
     when: alert.name in ["KubePersistentVolumeFillingUp", "KubePersistentVolumeInodesFillingUp"]
     target: ${alert.labels.cluster}
     with: { volume: "${alert.labels.namespace}/${alert.labels.persistentvolumeclaim}" }
     start: propose
-  - source: cloudwatch
+  - source: cloudwatch                    # an account stands for its only cluster in that region; with several, nothing starts
     when: >-
       alert.labels.namespace == "AWS/EBS" && alert.labels.metric in
       ["VolumeQueueLength", "BurstBalance", "VolumeIOPSExceededCheck", "VolumeThroughputExceededCheck"]
@@ -39,13 +40,16 @@ triggers:
     with: { volume: "${alert.labels.FileSystemId}", need: speed }
     start: propose
 
-steps:
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
   - id: disk
     title: How full is it?
     run: volume-state
     with: { volume: "${params.volume}" }
+  - id: sizeless
+    assert: '!steps.disk.id.startsWith("fs-") || params.need == "speed"'
+    message: ${params.volume} is on EFS, which grows by itself and has no size to raise. If it is slow, start with need=speed.
   - id: supported
-    assert: steps.disk.id.startsWith("vol-") || steps.disk.id.startsWith("fs-") && params.need == "speed"
+    assert: steps.disk.id.startsWith("vol-") || steps.disk.id.startsWith("fs-")
     message: ${params.volume} is no volume of the EBS CSI driver ("${steps.disk.id}"). Take a snapshot, enlarge the disk, and grow its file system on the host.
   - id: before
     action: kubernetes.get
@@ -57,9 +61,17 @@ steps:
       - when: steps.disk.id.startsWith("fs-")
         steps:
           - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # asks first
+          - id: madeElastic
+            finish: { outcome: done, message: "${steps.disk.id} has elastic throughput, and each GB is billed. Put that into its code." }
       - when: params.need == "speed"
         steps:
           - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # asks first
+          - id: spedUp
+            finish:
+              outcome: done
+              message: >-
+                ${steps.disk.id} has its higher limits, and costs more. Look at whether it is fast enough now, and delete
+                the snapshot "Tasuki ${run.id}" when it is no longer needed.
     otherwise:
       - set:
           claim: steps.disk.claim
