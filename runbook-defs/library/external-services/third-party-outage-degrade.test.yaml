@@ -148,3 +148,15 @@ cases:
       outcome: done
       ran: [queues.0/retain, queues.1/retain, stop/each.0/switch, outage/degrade, start/each.0/switch]
       states: { outage/restore: done }
+
+  - name: after an outage of more than two hours one more approval starts the consumers
+    params: { steady: 1h }
+    answers:
+      read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
+      back: [                             # down for 66 minutes, and then it has to answer for an hour
+        {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {},
+        {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {},
+        {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {},
+        { ok: true } ]
+    people: [{ at: buffer, by: hanako, approve: true }, { at: buffer, by: hanako, approve: true }]
+    expect: { outcome: done, states: { start/each.0/switch: done } }

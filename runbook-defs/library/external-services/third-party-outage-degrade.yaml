@@ -4,12 +4,14 @@ category: external-services
 owner: "@platform-sre"
 summary: >-
   For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14 days, stops the
-  consumers, waits for the partner, and starts them again. If 48 hours pass, all stays as it is and the run waits for a person.
+  consumers, waits for the partner, and starts them again, asking anew if the approval has expired.
+  If 48 hours pass, all stays as it is and the run waits for a person.
   Asking each time, it sends the dead letters back at a limited rate; of more than 20 it first sends about ten as a trial.
   The longer retention stays, and messages still expire after 14 days. With "meanwhile" a person gets the task to switch a
   feature flag or provider, and later to switch it back. A person also stops other consumers and contacts the partner.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
+max-duration: 3d                          # asking the partner again and again counts as work
 lock: queue/${params.deadLetters}
 premise:                                  # checked again after approval; if false, the run ends
   - partner-work-left: { deadLetters: "${params.deadLetters}", url: "${params.partnerUrl}" }
@@ -100,8 +102,9 @@ act:
     when: "!steps.partner.up"
     gate: >-
       The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them
-      again without another question once it has answered for ${params.steady}? The retention of that queue and of
-      ${params.deadLetters} is set to 14 days and stays so. A message is lost only when it becomes 14 days old.
+      again once it has answered for ${params.steady}? If this approval has expired by then, you are asked again first.
+      The retention of that queue and of ${params.deadLetters} is set to 14 days and stays so.
+      A message is lost only when it becomes 14 days old.
     steps:
       - id: queues
         foreach: { in: "[steps.queue.url, steps.partner.queueUrl]", as: url }
