@@ -1,5 +1,6 @@
 package dev.tasuki.trust;
 
+import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.DigestTree;
 import dev.tasuki.attempt.GatePolicy;
@@ -24,8 +25,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -40,6 +43,15 @@ final class ApprovalCheck {
   static final Duration OLDEST = Duration.ofDays(1);
 
   private final Verifier verifier;
+
+  /** Decisions whose signatures fit. Whether one counts for a change is checked for each call. */
+  private final Set<Signed<DecisionRecord>> verified =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder()
+              .maximumSize(1_000)
+              .<Signed<DecisionRecord>, Boolean>build()
+              .asMap());
+
   private final Function<GateRequest, GatePolicy> policy;
   private final Function<String, Optional<Target>> places;
   private final Function<String, Optional<String>> severities;
@@ -190,7 +202,8 @@ final class ApprovalCheck {
     String digest = proof.question().digest();
     List<DecisionRecord> decisions = new ArrayList<>();
     for (Signed<DecisionRecord> signed : proof.decisions()) {
-      DecisionRecord decision = verifier.verify(signed);
+      DecisionRecord decision = verified.contains(signed) ? signed.body() : verifier.verify(signed);
+      verified.add(signed);
       if (!decision.workflowId().equals(call.run().workflowId())
           || !decision.firstRunId().equals(call.run().firstRunId())
           || !decision.gate().equals(proof.question().gate())

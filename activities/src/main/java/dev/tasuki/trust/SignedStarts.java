@@ -1,5 +1,7 @@
 package dev.tasuki.trust;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.json.Json;
@@ -31,6 +33,10 @@ final class SignedStarts {
   private final RunHistories histories;
   private final String taskQueue;
 
+  /** Neither a beginning nor the keys change. An entry goes when its beginning is forgotten. */
+  private final Cache<ExecutionStart, StartRecord> proven =
+      CacheBuilder.newBuilder().weakKeys().build();
+
   SignedStarts(Verifier verifier, RunHistories histories, String taskQueue) {
     this.verifier = verifier;
     this.histories = histories;
@@ -56,7 +62,7 @@ final class SignedStarts {
     same("run", run.workflowId(), call.run().workflowId());
     same("runbook", run.type(), call.run().runbook());
     same("mode", origin.start().mode(), call.mode());
-    same("time of the start", prove(run, 0).at(), call.lineage().since());
+    same("time of the start", proven(run).at(), call.lineage().since());
     return origin;
   }
 
@@ -73,7 +79,17 @@ final class SignedStarts {
 
   /** The start that the starter signed for this run, or for the one at its root. */
   StartRecord signed(Caller caller) {
-    return prove(beginning(caller.workflowId(), caller.runId()), 0);
+    return proven(beginning(caller.workflowId(), caller.runId()));
+  }
+
+  /** Proves an execution once; a refusal is not remembered. */
+  private StartRecord proven(ExecutionStart run) {
+    StartRecord start = proven.getIfPresent(run);
+    if (start == null) {
+      start = prove(run, 0);
+      proven.put(run, start);
+    }
+    return start;
   }
 
   /** What a run remembers counts only if the run that began remembers nothing. */
@@ -163,7 +179,7 @@ final class SignedStarts {
   }
 
   private static void same(String what, Object expected, Object found) {
-    if (!Json.write(expected).equals(Json.write(found))) {
+    if (!expected.equals(found) && !Json.write(expected).equals(Json.write(found))) {
       throw unproven("the " + what + " is another than that of the run that was started");
     }
   }
