@@ -38,7 +38,11 @@ public final class Messages {
    * @throws java.util.MissingResourceException when the room has no such text
    */
   public String text(String key, Object... arguments) {
-    return new MessageFormat(bundle.getString(key), bundle.getLocale()).format(arguments);
+    String pattern = bundle.getString(key);
+    // Most texts are plain, and parsing a pattern costs more than all the rest.
+    return pattern.indexOf('{') < 0 && pattern.indexOf('\'') < 0
+        ? pattern
+        : new MessageFormat(pattern, bundle.getLocale()).format(arguments);
   }
 
   /** Never falls back to the machine's own language. */

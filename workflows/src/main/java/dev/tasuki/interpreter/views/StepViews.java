@@ -4,10 +4,14 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The step tree of a run, a line each. */
 final class StepViews {
@@ -17,6 +21,9 @@ final class StepViews {
   private static final int BEFORE = 20;
 
   private final Run run;
+
+  /** Titles of the ended steps of the last window, by path: a title is an expression, and costs. */
+  private Map<String, StepView> ended = new TreeMap<>();
 
   StepViews(Run run) {
     this.run = run;
@@ -31,7 +38,7 @@ final class StepViews {
   record Window(List<StepView> steps, int before, int after) {}
 
   List<StepView> all() {
-    return of(run.tree.body());
+    return of(run.tree.body(), run::label);
   }
 
   Window around(Optional<Node> focus) {
@@ -39,7 +46,34 @@ final class StepViews {
     int at = focus.map(this::position).orElse(0);
     int from = Math.max(0, Math.min(at - BEFORE, body.size() - WINDOW));
     int to = Math.min(body.size(), from + WINDOW);
-    return new Window(of(body.subList(from, to)), from, body.size() - to);
+    List<StepView> steps = of(unfolded(body.subList(from, to)), this::title);
+    ended = new TreeMap<>();
+    steps.stream()
+        .filter(step -> step.ended().isPresent())
+        .forEach(step -> ended.put(step.path(), step));
+    return new Window(steps, from, body.size() - to);
+  }
+
+  /** Without what {@link StepView#folded} would leave out. */
+  private List<Node> unfolded(List<Node> nodes) {
+    List<Node> shown = new ArrayList<>();
+    int deepest = Integer.MAX_VALUE;
+    for (Node node : nodes) {
+      if (node.depth <= deepest) {
+        shown.add(node);
+        StepState state = run.step(node).state();
+        boolean idle = state == StepState.PENDING || state == StepState.SKIPPED;
+        deepest = idle && node.step instanceof Step.Block ? node.depth : Integer.MAX_VALUE;
+      }
+    }
+    return shown;
+  }
+
+  private String title(Node node) {
+    StepView last = ended.get(node.path);
+    return last != null && last.ended().equals(run.step(node).ended)
+        ? last.title()
+        : run.label(node);
   }
 
   /** What stands aside is shown behind its step. */
@@ -51,10 +85,10 @@ final class StepViews {
     return at.position;
   }
 
-  private List<StepView> of(List<Node> nodes) {
+  private List<StepView> of(List<Node> nodes, Function<Node, String> title) {
     List<StepView> steps = new ArrayList<>();
     for (Node node : nodes) {
-      steps.add(step(node));
+      steps.add(step(node, title.apply(node)));
       node.undo.forEach(undo -> addAside(undo, steps));
       node.lastly.forEach(last -> addAside(last, steps));
     }
@@ -64,18 +98,18 @@ final class StepViews {
   private void addAside(Node node, List<StepView> steps) {
     StepMemory memory = run.memory.steps.get(node.path);
     if (memory != null && memory.started.isPresent()) {
-      steps.add(step(node));
+      steps.add(step(node, run.label(node)));
     }
     node.children.forEach(child -> addAside(child, steps));
   }
 
-  private StepView step(Node node) {
+  private StepView step(Node node, String title) {
     StepMemory step = run.step(node);
     return new StepView(
         node.path,
         node.depth,
         node.item() ? "item" : node.step.kind(),
-        run.label(node),
+        title,
         node.step instanceof Step.Action action ? action.action() : "",
         step.state(),
         step.detail,
