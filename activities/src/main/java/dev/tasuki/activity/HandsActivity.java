@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.LiveLine;
+import dev.tasuki.attempt.NextAnswer;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
@@ -25,6 +26,7 @@ import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowException;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.common.converter.RawValue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -100,7 +102,38 @@ public final class HandsActivity implements DynamicActivity {
       throw failures.map(
           missing(action, arguments), new FailureMapper.Progress(name, false, false));
     }
-    return run(hand.get(), name, context, arguments);
+    long began = System.nanoTime();
+    ActionCall call = call(hand.get(), name, arguments);
+    Object answer = run(hand.get(), name, context, call);
+    return answer instanceof ActionAnswer first
+            && !call.next().isEmpty()
+            && !changes(hand.get(), call)
+        ? readOn(first, call, Duration.ofNanos(System.nanoTime() - began), context)
+        : answer;
+  }
+
+  /** The answer of a read, with the results of those that follow it and were quick. */
+  private ActionAnswer readOn(
+      ActionAnswer first, ActionCall call, Duration spent, ActivityExecutionContext context) {
+    Duration time = NextReads.window(context.getInfo().getStartToCloseTimeout()).minus(spent);
+    List<NextAnswer> next =
+        NextReads.after(
+            first, call.next(), time, read -> read(read.action(), call.of(read), context));
+    try {
+      return offload(context).ready(first.followedBy(next));
+    } catch (RunbookException e) {
+      LOG.info("The reads after {} are made one by one: {}", call.step(), e.getMessage());
+      return first;
+    }
+  }
+
+  /** Checked like a call of its own. Nothing but a read is ever done this way. */
+  private Optional<ActionAnswer> read(
+      String action, ActionCall call, ActivityExecutionContext context) {
+    return hands
+        .find(action)
+        .filter(hand -> !changes(hand, call))
+        .map(hand -> (ActionAnswer) run(hand, action, context, call));
   }
 
   private <I extends Record> Object run(
@@ -113,8 +146,7 @@ public final class HandsActivity implements DynamicActivity {
   }
 
   private <I extends Record, O> Object run(
-      Hand<I, O> hand, String name, ActivityExecutionContext context, EncodedValues arguments) {
-    ActionCall call = call(hand, name, arguments);
+      Hand<I, O> hand, String name, ActivityExecutionContext context, ActionCall call) {
     AnswerOffload offload = offload(context);
     boolean changes =
         changes(hand, call) && !ActivityNames.isLook(name) && !ActivityNames.isProbe(name);

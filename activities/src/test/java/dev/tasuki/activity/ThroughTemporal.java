@@ -40,7 +40,7 @@ final class ThroughTemporal implements AutoCloseable {
       String activity = Workflow.getInfo().getWorkflowType();
       return Workflow.newUntypedActivityStub(
               ActivityOptions.newBuilder()
-                  .setStartToCloseTimeout(Duration.ofSeconds(30))
+                  .setStartToCloseTimeout(Duration.ofMinutes(5))
                   .setHeartbeatTimeout(Duration.ofSeconds(5))
                   .setRetryOptions(RetryOptions.newBuilder().setMaximumAttempts(1).build())
                   .build())

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param evidence {@code sha256:} and 64 hexadecimal digits of what was sealed
  * @param auditIds of the change requests that it sent, as the target's own audit log has them; at
  *     most 500, the first ones
+ * @param next how the first of the call's {@link ActionCall#next} reads ended, in their order
  */
 @LeavesOutEmpty
 public record ActionAnswer(
@@ -26,35 +27,43 @@ public record ActionAnswer(
     boolean kept,
     Optional<String> flaw,
     Optional<String> evidence,
-    List<String> auditIds) {
+    List<String> auditIds,
+    List<NextAnswer> next) {
   public ActionAnswer {
     auditIds = List.copyOf(auditIds);
+    next = List.copyOf(next);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
   }
 
   /** The whole answer. */
   public ActionAnswer(SortedMap<String, Object> output, boolean changed) {
-    this(output, changed, false, Optional.empty(), Optional.empty(), List.of());
+    this(output, changed, false, Optional.empty(), Optional.empty(), List.of(), List.of());
   }
 
   /** What is kept of an answer. */
   public static ActionAnswer kept(SortedMap<String, Object> kept, boolean changed) {
-    return new ActionAnswer(kept, changed, true, Optional.empty(), Optional.empty(), List.of());
+    return new ActionAnswer(
+        kept, changed, true, Optional.empty(), Optional.empty(), List.of(), List.of());
   }
 
   /** The action came to its end, and nothing can be kept of its answer. */
   public static ActionAnswer flawed(String flaw, boolean changed) {
     return new ActionAnswer(
-        new TreeMap<>(), changed, true, Optional.of(flaw), Optional.empty(), List.of());
+        new TreeMap<>(), changed, true, Optional.of(flaw), Optional.empty(), List.of(), List.of());
   }
 
   /** The same, and what was sealed. */
   public ActionAnswer sealed(String digest) {
-    return new ActionAnswer(output, changed, kept, flaw, Optional.of(digest), auditIds);
+    return new ActionAnswer(output, changed, kept, flaw, Optional.of(digest), auditIds, next);
   }
 
   /** The same, and what was sent for it. */
   public ActionAnswer audited(List<String> sent) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, sent);
+    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next);
+  }
+
+  /** The same, and what was read after it. */
+  public ActionAnswer followedBy(List<NextAnswer> results) {
+    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, results);
   }
 }

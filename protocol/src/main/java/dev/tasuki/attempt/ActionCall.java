@@ -35,6 +35,7 @@ import java.util.TreeMap;
  * @param pass by which an approver of a freeze lets the step pass
  * @param turnedAway how many calls of the step a hand has refused without that counting as an
  *     attempt; absent for none
+ * @param next reads that the worker may do after this one, in their order
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -54,7 +55,8 @@ public record ActionCall(
     Optional<Keeping> keeping,
     List<Signed<CommandRecord>> changes,
     Optional<Signed<CommandRecord>> pass,
-    Optional<Integer> turnedAway) {
+    Optional<Integer> turnedAway,
+    List<NextRead> next) {
   /** A reset takes with it how many groups there were. */
   public static final int ANY_GROUP = 0;
 
@@ -64,6 +66,7 @@ public record ActionCall(
     input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     cleared = List.copyOf(cleared);
     changes = List.copyOf(changes);
+    next = List.copyOf(next);
   }
 
   /** One whose whole answer is wanted. */
@@ -98,7 +101,8 @@ public record ActionCall(
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /**
@@ -120,29 +124,54 @@ public record ActionCall(
 
   /** The same, of whose answer only this is wanted. */
   public ActionCall keeping(Optional<Keeping> wanted) {
-    return with(wanted, changes, pass, turnedAway);
+    return with(wanted, changes, pass, turnedAway, next);
   }
 
   /** The same with inputs that people have changed. */
   public ActionCall changedBy(List<Signed<CommandRecord>> orders) {
-    return with(keeping, orders, pass, turnedAway);
+    return with(keeping, orders, pass, turnedAway, next);
   }
 
   /** The same, let through a freeze. */
   public ActionCall passing(Optional<Signed<CommandRecord>> by) {
-    return with(keeping, changes, by, turnedAway);
+    return with(keeping, changes, by, turnedAway, next);
   }
 
   /** The same after so many calls that were turned away. */
   public ActionCall after(int refusals) {
-    return with(keeping, changes, pass, Optional.of(refusals).filter(count -> count > 0));
+    return with(keeping, changes, pass, Optional.of(refusals).filter(count -> count > 0), next);
+  }
+
+  /** The same, with the reads that may be done after it. */
+  public ActionCall followedBy(List<NextRead> reads) {
+    return with(keeping, changes, pass, turnedAway, reads);
+  }
+
+  /** The call of one of the next reads: its first attempt, under no approval. */
+  public ActionCall of(NextRead read) {
+    return new ActionCall(
+            read.input(),
+            target,
+            run,
+            mode,
+            read.step(),
+            1,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            lineage,
+            cleared)
+        .keeping(read.keeping());
   }
 
   private ActionCall with(
       Optional<Keeping> wanted,
       List<Signed<CommandRecord>> orders,
       Optional<Signed<CommandRecord>> by,
-      Optional<Integer> refusals) {
+      Optional<Integer> refusals,
+      List<NextRead> reads) {
     return new ActionCall(
         input,
         target,
@@ -160,6 +189,7 @@ public record ActionCall(
         wanted,
         orders,
         by,
-        refusals);
+        refusals,
+        reads);
   }
 }

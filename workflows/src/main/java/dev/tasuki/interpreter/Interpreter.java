@@ -62,8 +62,11 @@ public final class Interpreter {
    * absent one in a message does not fail the step.
    *
    * <p>5: a lock that several steps name is kept until the last of them that has begun is over.
+   *
+   * <p>6: quick reads that stand together are one activity. A new question, form or hold, and the
+   * end of the run, are announced without the pause between two announcements.
    */
-  public static final int SEMANTICS = 5;
+  public static final int SEMANTICS = 6;
 
   private final Run run;
   private final Guards guards;

@@ -60,10 +60,16 @@ final class ActivityPolicies {
               .setSummary(call.summary())
               .build();
       case READ, LOOK, PROBE, POLICY, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
-          passing(call.attempt(), call.total(), call.summary()).toBuilder()
+          passing(call.attempt(), call.total(), summary(call)).toBuilder()
               .setTaskQueue(queue(call))
               .build();
     };
+  }
+
+  private static String summary(RunOrder.Call call) {
+    return call.input() instanceof ActionCall action && !action.next().isEmpty()
+        ? call.summary() + " · with up to " + action.next().size() + " more"
+        : call.summary();
   }
 
   /** Hands work where the credentials of their place are; everything else where the run is. */

@@ -28,15 +28,12 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the run's messages to people up to date beside the run: one sending at a time, at most one
- * in three seconds, always the latest view. What goes wrong here never hurts the run.
+ * in three seconds unless people are needed, always the latest view. What goes wrong here never
+ * hurts the run.
  */
 final class Announcements {
   /** Histories of earlier builds start no workflow for it. */
   private static final String LAST_NEWS = "tasuki-last-news";
-
-  private static final Duration BETWEEN = Duration.ofSeconds(3);
-  private static final TimerOptions PAUSE =
-      TimerOptions.newBuilder().setSummary("gathers news for people").build();
 
   /** After which people are told again what they could not be told, at first and at most. */
   private static final Duration AGAIN = Duration.ofSeconds(30);
@@ -61,6 +58,7 @@ final class Announcements {
   private Optional<Instant> untold = Optional.empty();
 
   private final HeldReminders reminders = new HeldReminders(this::remind);
+  private final AnnouncementPause pause = new AnnouncementPause();
   private Duration again = AGAIN;
   private boolean comesAgain;
 
@@ -108,8 +106,9 @@ final class Announcements {
   }
 
   /** Something may have changed. */
-  void changed() {
+  void changed(RunView now) {
     changed = true;
+    pause.changed(now);
   }
 
   /** Comes to rest, so that the next execution can go on with these messages. */
@@ -169,7 +168,7 @@ final class Announcements {
   private void waitForTurn(Instant began, Duration after) {
     behind = behind.or(() -> Optional.of(began));
     Instant due = Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(after);
-    if (ending || turn.filter(at -> at.isBefore(due.plus(BETWEEN))).isPresent()) {
+    if (ending || turn.filter(at -> at.isBefore(due.plus(AnnouncementPause.LENGTH))).isPresent()) {
       return;
     }
     if (untold.isEmpty() && due.isAfter(behind.orElse(began).plus(AGAIN))) {
@@ -194,8 +193,16 @@ final class Announcements {
         return;
       }
       if (send()) {
-        Workflow.newTimer(BETWEEN, PAUSE).get();
+        pause();
       }
+    }
+  }
+
+  private void pause() {
+    if (interpreter.memory().announcesQuestionsAtOnce()) {
+      pause.await(() -> ending);
+    } else {
+      pause.awaitWhole();
     }
   }
 
@@ -203,6 +210,7 @@ final class Announcements {
   private boolean send() {
     changed = false;
     RunView now = view.get();
+    pause.announced(now);
     RunView compared = now.withAnswers(List.of());
     if (sent.equals(Optional.of(compared))) {
       return false;

@@ -83,6 +83,11 @@ final class Failures {
     };
   }
 
+  /** Of a read that failed for good inside the activity of an earlier one. */
+  static CallFailure of(FailureDetails reported) {
+    return CallFailure.refused(code(reported.code()), reported.message());
+  }
+
   private static CallFailure timedOut(TimeoutFailure timeout, boolean neverStarted) {
     // A read that Temporal repeated in vain tells by its cause what was wrong each time.
     if (timeout.getCause() instanceof ApplicationFailure last) {

@@ -29,7 +29,6 @@ import io.temporal.worker.WorkflowImplementationOptions;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.SignalExternalWorkflowException;
-import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Duration;
@@ -53,10 +52,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private final Deque<Event> inbox = new ArrayDeque<>();
   private final Deque<RunOrder> orders = new ArrayDeque<>();
-  private final SortedMap<String, CancellationScope> scopes = new TreeMap<>();
+  private final CallsAndTimers calls = new CallsAndTimers(inbox::add, this::failed);
   private final LiveLines lines = new LiveLines();
   private final Continuations succession = new Continuations();
-  private final WorkflowTaskBudget portions = new WorkflowTaskBudget();
   private final WaitingMemo waiting = new WaitingMemo();
   private final Signatures signatures;
   private final RunWatcher watcher;
@@ -65,7 +63,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Started started;
   private final RunJournal journal;
   private Optional<RunOutcome> outcome = Optional.empty();
-  private String shownDetails = "";
+  private Optional<RunExcerpt> shown = Optional.empty();
   private boolean announce;
 
   /** A person has said something since the run was shown last. */
@@ -180,12 +178,14 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     while (outcome.isEmpty()) {
       Workflow.await(() -> heard || !inbox.isEmpty() || !orders.isEmpty() || lines.news());
       heard = false;
-      while (!inbox.isEmpty()) {
-        take(interpreter, inbox.removeFirst());
-      }
-      while (!orders.isEmpty()) {
-        obey(orders.removeFirst());
-      }
+      do {
+        while (!inbox.isEmpty()) {
+          take(interpreter, inbox.removeFirst());
+        }
+        while (!orders.isEmpty()) {
+          obey(orders.removeFirst());
+        }
+      } while (calls.answeredEarly());
       show(fine, state);
       goOnAsNew(fine);
     }
@@ -237,34 +237,32 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     journal.shown(excerpt.view());
     state.show(excerpt.view().state());
     waiting.changed(excerpt.view());
-    String details = RunMarkdown.of(excerpt.of(lines.over(excerpt.view())), language, zone);
-    if (!details.equals(shownDetails)) {
-      shownDetails = details;
-      Workflow.setCurrentDetails(details);
+    RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
+    if (!shown.equals(Optional.of(page))) {
+      shown = Optional.of(page);
+      Workflow.setCurrentDetails(RunMarkdown.of(page, language, zone));
     }
-    fine.announcements().changed();
+    fine.announcements().changed(excerpt.view());
     state.tellIncident(excerpt.view(), fine.interpreter()::view);
   }
 
   private void obey(RunOrder order) {
     switch (order) {
-      case RunOrder.Call call -> call(call);
-      case RunOrder.StartTimer timer -> start(timer);
-      case RunOrder.CancelTimer timer -> cancel(timer.id());
-      case RunOrder.CancelCall call -> cancel(call.id());
-      case RunOrder.StartChild child -> {
-        portions.send();
-        begin(
-            child.id(),
-            () ->
-                ChildRuns.begin(
-                    child,
-                    announce,
-                    forChild(child.await()),
-                    tags(),
-                    () -> begun(child),
-                    inbox::add));
-      }
+      case RunOrder.Call call -> calls.call(call);
+      case RunOrder.StartTimer timer -> calls.start(timer);
+      case RunOrder.CancelTimer timer -> calls.cancel(timer.id());
+      case RunOrder.CancelCall call -> calls.cancel(call.id());
+      case RunOrder.StartChild child ->
+          calls.send(
+              child.id(),
+              () ->
+                  ChildRuns.begin(
+                      child,
+                      announce,
+                      forChild(child.await()),
+                      tags(),
+                      () -> begun(child),
+                      inbox::add));
       case RunOrder.LeaveChild child -> leave(child);
       case RunOrder.SwitchChild child ->
           tell(child.workflowId(), SwitchesWorkflow.SWITCHED, child.order());
@@ -326,59 +324,15 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       Workflow.newUntypedExternalWorkflowStub(child.workflowId())
           .signal(RunOperations.LEAVE, "the run that started it was aborted");
     } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-      cancel(child.id());
+      calls.cancel(child.id());
     }
   }
 
-  private void call(RunOrder.Call call) {
-    portions.send();
-    begin(
-        call.id(),
-        () ->
-            ActivityPolicies.stub(call)
-                .executeAsync(call.activity(), call.kind().answer(), call.input())
-                .handle(
-                    (answer, failure) -> {
-                      scopes.remove(call.id());
-                      return inbox.add(
-                          failure == null
-                              ? new Event.Answered(call.id(), answer)
-                              : failed(call, Failures.of(failure)));
-                    }));
-  }
-
-  private Event failed(RunOrder.Call call, CallFailure failure) {
+  private void failed(RunOrder.Call call, CallFailure failure) {
     if (call.kind() == CallKind.CHANGE && failure.unknown() && !WorkflowUnsafe.isReplaying()) {
       watcher.outcomeUnknown(call.activity());
     }
     journal.failed(call, failure);
-    return new Event.Failed(call.id(), failure);
-  }
-
-  private void start(RunOrder.StartTimer timer) {
-    TimerOptions options = TimerOptions.newBuilder().setSummary(timer.summary()).build();
-    begin(
-        timer.id(),
-        () ->
-            Workflow.newTimer(timer.duration(), options)
-                .handle(
-                    (_, failure) -> {
-                      scopes.remove(timer.id());
-                      return failure == null && inbox.add(new Event.TimerFired(timer.id()));
-                    }));
-  }
-
-  private void begin(String id, Runnable what) {
-    CancellationScope scope = Workflow.newDetachedCancellationScope(what);
-    scopes.put(id, scope);
-    scope.run();
-  }
-
-  private void cancel(String id) {
-    CancellationScope scope = scopes.get(id);
-    if (scope != null) {
-      scope.cancel();
-    }
   }
 
   /** What people said shows, also where nothing follows of it. */

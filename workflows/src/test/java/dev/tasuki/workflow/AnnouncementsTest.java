@@ -4,15 +4,18 @@ import static dev.tasuki.interpreter.SampleRunbooks.action;
 import static dev.tasuki.interpreter.SampleRunbooks.gatedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.workflow.chat.LastNewsWorkflow;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,6 +60,54 @@ final class AnnouncementsTest extends OnTestServer {
     await(run, view -> !ChatNotes.isBehind(view));
     assertThat(hands.announced).singleElement().matches(news -> !news.view().questions().isEmpty());
     replays(ID);
+  }
+
+  @Test
+  void neitherAQuestionNorTheEndWaitsForThePauseBetweenTwoAnnouncements() throws Exception {
+    hands.meanwhile("look", () -> awaitAnnounced(view -> view.state() == RunState.RUNNING));
+    WorkflowStub run =
+        start(
+            SampleRunbooks.of(
+                action("fleet", "look"), gatedGroup("act", action("cordon", "cordon"))),
+            ID,
+            true);
+    awaitAnnounced(view -> !view.questions().isEmpty());
+    RunView asking = run.query(RunOperations.VIEW, RunView.class);
+    send(run, KEYS.signer().sign(approval(asking, "click")), "click");
+    run.getResult(RunOutcome.class);
+
+    List<HistoryEvent> events = temporal.getWorkflowClient().fetchHistory(ID).getEvents();
+    for (RunState state : List.of(RunState.WAITING, RunState.DONE)) {
+      assertThat(
+              events.stream()
+                  .dropWhile(event -> !shows(event, state))
+                  .filter(event -> isAnnouncement(event) || event.hasTimerFiredEventAttributes())
+                  .findFirst())
+          .as("what comes first once it is %s", state)
+          .hasValueSatisfying(next -> assertThat(isAnnouncement(next)).isTrue());
+    }
+    replays(ID);
+  }
+
+  private static boolean shows(HistoryEvent event, RunState state) {
+    return event
+        .getUpsertWorkflowSearchAttributesEventAttributes()
+        .toString()
+        .contains(RunTags.tag(state));
+  }
+
+  private static boolean isAnnouncement(HistoryEvent event) {
+    return event
+        .getActivityTaskScheduledEventAttributes()
+        .getActivityType()
+        .getName()
+        .equals(ActivityNames.ANNOUNCE);
+  }
+
+  private void awaitAnnounced(Predicate<RunView> wanted) {
+    while (hands.announced.stream().noneMatch(news -> wanted.test(news.view()))) {
+      Looks.pause();
+    }
   }
 
   @Test

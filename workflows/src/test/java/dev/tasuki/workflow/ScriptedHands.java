@@ -8,11 +8,14 @@ import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.Canceller;
 import dev.tasuki.attempt.EvidenceReference;
 import dev.tasuki.attempt.EvidenceRequest;
+import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateRequest;
 import dev.tasuki.attempt.LockAnswer;
 import dev.tasuki.attempt.LockRequest;
 import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.NextAnswer;
+import dev.tasuki.attempt.NextRead;
 import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.problem.RunbookError;
@@ -22,6 +25,7 @@ import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -31,6 +35,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Answers every activity, or fails it as told; records what was called. */
 final class ScriptedHands implements DynamicActivity {
@@ -45,6 +50,15 @@ final class ScriptedHands implements DynamicActivity {
   private final ConcurrentSkipListMap<String, Runnable> working = new ConcurrentSkipListMap<>();
   final Queue<String> stored = new ConcurrentLinkedQueue<>();
   private final ConcurrentSkipListMap<String, SortedMap<String, Object>> outputs =
+      new ConcurrentSkipListMap<>();
+
+  /** The steps that each attempt did, with spaces between them. */
+  final Queue<String> activities = new ConcurrentLinkedQueue<>();
+
+  /** Whether the reads that follow a read are done with it. */
+  volatile boolean readsOn = true;
+
+  private final ConcurrentSkipListMap<String, RunbookError> failingAsNext =
       new ConcurrentSkipListMap<>();
   private volatile boolean slackDead;
 
@@ -67,6 +81,11 @@ final class ScriptedHands implements DynamicActivity {
   void failOnce(String activity, RunbookError code, Object details) {
     failing.put(
         activity, ApplicationFailure.newNonRetryableFailure("it said so", code.id(), details));
+  }
+
+  /** This step fails where it follows another read. */
+  void failAsNext(String step, RunbookError code) {
+    failingAsNext.put(step, code);
   }
 
   /** While an attempt at this action is under way, this happens. */
@@ -126,7 +145,36 @@ final class ScriptedHands implements DynamicActivity {
     if (failure != null) {
       throw failure;
     }
-    return new ActionAnswer(outputs.getOrDefault(name, new TreeMap<>()), true);
+    List<NextAnswer> next = readsOn ? next(call.next()) : List.of();
+    activities.add(
+        call.step() + next.stream().map(one -> " " + one.step()).collect(Collectors.joining()));
+    return answerOf(name).followedBy(next);
+  }
+
+  private ActionAnswer answerOf(String action) {
+    return new ActionAnswer(outputs.getOrDefault(action, new TreeMap<>()), true);
+  }
+
+  private List<NextAnswer> next(List<NextRead> reads) {
+    List<NextAnswer> results = new ArrayList<>();
+    for (NextRead read : reads) {
+      acted.add(read.step());
+      RunbookError code = failingAsNext.get(read.step());
+      if (code != null) {
+        results.add(
+            NextAnswer.failed(
+                read.step(),
+                new FailureDetails(
+                    code.id(),
+                    "it said so",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())));
+        break;
+      }
+      results.add(NextAnswer.of(read.step(), answerOf(read.action())));
+    }
+    return results;
   }
 
   private Announced announce(Announcement announcement) {

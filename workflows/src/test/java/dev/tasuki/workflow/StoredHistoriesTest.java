@@ -3,6 +3,7 @@ package dev.tasuki.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.interpreter.Interpreter;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -34,8 +35,12 @@ final class StoredHistoriesTest {
   }
 
   @Test
-  void thereAreSome() {
-    assertThat(names()).hasSizeGreaterThan(10);
+  void thereAreSomeOfEachNumberOfTheRules() {
+    assertThat(names()).anyMatch(name -> name.endsWith(".first-release"));
+    for (int number = 2; number <= Interpreter.SEMANTICS; number++) {
+      String end = ".semantics-" + number;
+      assertThat(names()).as(end).anyMatch(name -> name.endsWith(end));
+    }
   }
 
   /**

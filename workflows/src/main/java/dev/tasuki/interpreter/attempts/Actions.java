@@ -33,6 +33,7 @@ final class Actions {
   private final Locks locks;
   private final Forms forms;
   private final Standstills standstills;
+  private final ReadsTogether together;
 
   Actions(
       Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Standstills standstills) {
@@ -42,6 +43,7 @@ final class Actions {
     this.locks = locks;
     this.forms = forms;
     this.standstills = standstills;
+    this.together = new ReadsTogether(run);
   }
 
   /** Inputs, and for a change under a gate a second look; then the first attempt. */
@@ -167,7 +169,7 @@ final class Actions {
             "",
             node.action().action(),
             changes ? CallKind.CHANGE : CallKind.READ,
-            run.calls.of(node, step),
+            run.calls.of(node, step).followedBy(together.after(node)),
             new Outbox.Pace(longest, facts.heartbeat(), changes ? longest : left),
             run.label(node) + " · attempt " + step.attempts));
   }

@@ -132,6 +132,13 @@ public final class RunMemory {
     return semantics >= 3;
   }
 
+  /**
+   * Whether by the rules of this run a question and the end skip the pause between announcements.
+   */
+  public boolean announcesQuestionsAtOnce() {
+    return semantics >= 6;
+  }
+
   /** One entry of the stack. */
   @JsonFields
   public static final class Undoable {
