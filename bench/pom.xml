@@ -25,6 +25,20 @@
       <artifactId>workflows</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>worker</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>sandbox</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.temporal</groupId>
       <artifactId>temporal-testing</artifactId>
     </dependency>
@@ -40,32 +54,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>arrows</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <bannedDependencies>
-                  <message>bench measures the interpreter alone: no hands, no applications (docs/architecture.md).</message>
-                  <excludes>
-                    <exclude>io.micronaut*</exclude>
-                    <exclude>dev.tasuki:activities</exclude>
-                    <exclude>dev.tasuki:worker</exclude>
-                    <exclude>dev.tasuki:starter</exclude>
-                    <exclude>dev.tasuki:sandbox</exclude>
-                    <exclude>dev.tasuki:cli</exclude>
-                  </excludes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

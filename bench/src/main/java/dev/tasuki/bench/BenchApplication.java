@@ -1,5 +1,7 @@
 package dev.tasuki.bench;
 
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.workflow.RunbookWorkflow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,35 +10,40 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Measures, and writes Markdown: {@code bench/run [compare|changes|growth|all] [rounds] [runs]},
- * {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year
- * RUNS FOLDER}.
+ * Measures, and writes Markdown: {@code bench/run [all|compare|parked|growth|server|cluster|alert]
+ * [rounds] [runs]}, {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or
+ * {@code bench/run year RUNS FOLDER}.
  */
 public final class BenchApplication {
-  private static final List<Integer> SIZES = List.of(500, 1000, 2500, 5000);
-  private static final List<Integer> ITEMS = List.of(100, 250, 500, 1000);
+
+  private static final List<Integer> AT_ONCE = List.of(1, 8, 64);
+  private static final List<Integer> SIZES = List.of(500, 5000);
+  private static final List<Integer> ITEMS = List.of(100, 1000);
 
   /** More would go on in a second execution, whose history alone would be counted. */
-  private static final List<Integer> CHANGES = List.of(50, 100, 250);
+  private static final List<Integer> CHANGES = List.of(50, 250);
+
+  private static final int PARKED = 2_000;
 
   private BenchApplication() {}
 
   /** What to measure, how many rounds, how many runs in a segment. */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     Locale.setDefault(Locale.ROOT);
     String what = arguments.length > 0 ? arguments[0] : "all";
     if (what.equals("year")) {
       System.out.println(JournalYear.write(Integer.parseInt(arguments[1]), Path.of(arguments[2])));
       return;
     }
-    int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 9;
-    int runs = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 200;
+    int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
+    int runs = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 128;
     RunbookWorkflow.warmUp();
     System.out.println(SignatureCost.text());
     switch (what) {
-      case "compare" -> compare(rounds, runs);
-      case "changes" -> changes(rounds, runs);
+      case "compare", "changes" -> compare(rounds, runs);
+      case "parked" -> parked();
       case "growth" -> growth();
+      case "server", "cluster", "alert" -> onRealParts(List.of(what), rounds, runs);
       case "journal" ->
           System.out.println(
               JournalCost.table(
@@ -47,34 +54,41 @@ public final class BenchApplication {
                   rounds, runs, Path.of(arguments[3]), Stream.of(arguments).skip(4).findFirst()));
       case "all" -> {
         compare(rounds, runs);
-        changes(rounds, runs);
+        parked();
         growth();
+        onRealParts(List.of("server", "cluster", "alert"), rounds, runs);
       }
       default ->
           throw new IllegalArgumentException(
-              "expected compare, changes, growth, journal, journal-waits, year or all");
+              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, journal, journal-waits or year"
+                  .formatted(what));
     }
+  }
+
+  private static List<ComparedWorkflow> variants() {
+    return List.of(
+        new ByHand(),
+        new ByRunbook("reads together", BenchRunbooks.compared()),
+        new ByRunbook("each read needs the last", BenchRunbooks.chained()),
+        new ByRunbook("five reads, five changes", BenchRunbooks.changing()));
   }
 
   private static void compare(int rounds, int runs) {
-    List<ComparedWorkflow> both =
-        List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.compared()));
-    warm(both, runs);
-    for (int atOnce : List.of(1, 8)) {
-      System.out.println(new Comparison(both, rounds, runs, atOnce).table());
+    // So that the compiler is done before the first round.
+    try (Stage stage = new Stage()) {
+      var _ = new Comparison(stage, variants()).rows(2, runs * 2, 4);
     }
+    System.out.print("In the JVM:\n\n" + Comparison.HEAD);
+    for (int atOnce : AT_ONCE) {
+      try (Stage stage = new Stage()) {
+        System.out.print(new Comparison(stage, variants()).rows(rounds, runs, atOnce));
+      }
+    }
+    System.out.println();
   }
 
-  private static void changes(int rounds, int runs) {
-    List<ComparedWorkflow> all =
-        List.of(new ByHand(), new ByRunbook("runbook with changes", BenchRunbooks.changing()));
-    warm(all, runs);
-    System.out.println(new Comparison(all, rounds, runs, 1).table());
-  }
-
-  /** So that the compiler is done before the first round. */
-  private static void warm(List<ComparedWorkflow> variants, int runs) {
-    var _ = new Comparison(variants, 2, runs * 2, 4).table();
+  private static void parked() {
+    System.out.println(ParkedMemory.table(variants().subList(0, 2), PARKED));
   }
 
   private static void growth() {
@@ -85,5 +99,37 @@ public final class BenchApplication {
     System.out.println(items.table(ITEMS, 3));
     Growth changes = new Growth("changes under one gate", BenchRunbooks::changes, true);
     System.out.println(changes.table(CHANGES, 3));
+  }
+
+  private static void onRealParts(List<String> parts, int rounds, int runs)
+      throws IOException, InterruptedException {
+    Path home = Path.of(System.getProperty("tasuki.home", "."));
+    SandboxOptions options =
+        SandboxOptions.quiet(home, home.resolve("bench/target/sandbox"))
+            .on(SandboxOptions.Cluster.REAL);
+    try (Sandbox sandbox = Sandbox.prepare(options)) {
+      if (parts.contains("server")) {
+        onServer(sandbox, rounds, runs);
+      }
+      if (parts.contains("cluster")) {
+        System.out.println(ClusterReads.table(sandbox, rounds * 7));
+      }
+      if (parts.contains("alert")) {
+        System.out.println(AlertToQuestion.table(sandbox, rounds * 2 + 1));
+      }
+    }
+  }
+
+  /** A run costs the real server ten times as much, so there are fewer. */
+  private static void onServer(Sandbox sandbox, int rounds, int runs) {
+    try (Stage stage = Stage.on(sandbox.temporalAddress())) {
+      Comparison comparison = new Comparison(stage, variants());
+      var _ = comparison.rows(1, runs / 8 + 1, 4);
+      System.out.print("On the real server:\n\n" + Comparison.HEAD);
+      for (int atOnce : AT_ONCE) {
+        System.out.print(comparison.rows(rounds, Math.max(atOnce, runs / 8), atOnce));
+      }
+      System.out.println();
+    }
   }
 }

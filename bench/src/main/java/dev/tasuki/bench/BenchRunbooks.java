@@ -4,7 +4,10 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.kubernetes.GetObject;
 import dev.tasuki.definition.ActionBuilder;
 import dev.tasuki.definition.Cover;
 import dev.tasuki.definition.Expression;
@@ -18,11 +21,13 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.pinned.ActionFacts;
+import dev.tasuki.pinned.PinnedActions;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.type.ValueType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,7 +49,7 @@ final class BenchRunbooks {
   private BenchRunbooks() {}
 
   static String name(int step) {
-    return "step-" + (step + 1);
+    return "step" + (step + 1);
   }
 
   /** Ten steps, the sixth behind a gate. */
@@ -56,9 +61,32 @@ final class BenchRunbooks {
         facts(Risk.READ));
   }
 
-  /**
-   * The same with changes, each of which is looked at before people are asked and before it runs.
-   */
+  /** The same, where each step needs the one before it, so that none can share an activity. */
+  static PinnedRunbook chained() {
+    List<Step> steps = new ArrayList<>(List.of(action(name(0), ACTION, Cover.NONE)));
+    for (int i = 1; i < STEPS; i++) {
+      steps.add(
+          new ActionBuilder(action(name(i), ACTION, i == GATE ? gate() : Cover.NONE))
+              .with(new TreeMap<>(Map.of("node", "${state." + name(i - 1) + "}")))
+              .build());
+    }
+    return pinned(steps, facts(Risk.READ));
+  }
+
+  /** Reads these nodes of a cluster by the shipped action. */
+  static PinnedRunbook readingNodes(List<String> nodes) {
+    String get = GetObject.CONTRACT.name();
+    PinnedActions actions = new PinnedActions(StandardCatalogue.get());
+    List<Step> steps = new ArrayList<>();
+    for (String node : nodes) {
+      SortedMap<String, Object> with = new TreeMap<>(Map.of("kind", "Node", "name", node));
+      actions.add(get, with);
+      steps.add(new ActionBuilder(head(name(steps.size())), get).with(with).build());
+    }
+    return pinned(steps, actions.facts());
+  }
+
+  /** Five reads and five changes, each looked at before people are asked and before it runs. */
   static PinnedRunbook changing() {
     List<Step> steps = new ArrayList<>();
     IntStream.range(0, GATE).forEach(i -> steps.add(action(name(i), ACTION, Cover.NONE)));
@@ -156,7 +184,7 @@ final class BenchRunbooks {
         name,
         risk,
         Repeat.SAFE,
-        Duration.ofMinutes(5),
+        Timing.ofRead().attempt(),
         Duration.ofSeconds(10),
         Duration.ofMinutes(20),
         Duration.ofSeconds(20),

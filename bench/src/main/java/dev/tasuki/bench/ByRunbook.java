@@ -6,6 +6,7 @@ import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
+import dev.tasuki.record.Target;
 import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView;
 import dev.tasuki.workflow.RunInput;
@@ -19,8 +20,14 @@ import java.util.TreeMap;
 final class ByRunbook implements ComparedWorkflow {
   private final String name;
   private final PinnedRunbook runbook;
+  private final Target target;
 
   ByRunbook(String name, PinnedRunbook runbook) {
+    this(name, runbook, Starts.TARGET);
+  }
+
+  ByRunbook(String name, PinnedRunbook runbook, Target target) {
+    this.target = target;
     this.name = name;
     this.runbook = runbook;
   }
@@ -42,7 +49,7 @@ final class ByRunbook implements ComparedWorkflow {
             id,
             runbook.digest(),
             new TreeMap<>(),
-            Starts.TARGET,
+            target,
             Starts.REQUESTER,
             Mode.EXECUTE,
             Starts.REASON,

@@ -3,77 +3,73 @@ package dev.tasuki.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/**
- * Variants side by side: in each round each of them, in turns of who is first, on a server of its
- * own that is warm.
- */
+/** Variants side by side on one worker: in each round each of them, in turns of who is first. */
 final class Comparison {
-  private static final int WARM = 30;
 
+  static final String HEAD =
+      "| at once | workflow | latency | approval to next step | CPU of the worker | CPU of the JVM | events | history |\n|"
+          + " --- |".repeat(8)
+          + "\n";
+
+  private record Measure(String format, ToDoubleFunction<Segment.Cost> of) {}
+
+  private static final List<Measure> TIMES =
+      List.of(
+          new Measure("%.0f ms", Segment.Cost::whole),
+          new Measure("%.1f ms", Segment.Cost::onward),
+          new Measure("%.1f ms", Segment.Cost::worker),
+          new Measure("%.0f ms", Segment.Cost::process));
+
+  private final Stage stage;
   private final List<ComparedWorkflow> variants;
-  private final int rounds;
-  private final int count;
-  private final int atOnce;
-
-  /** One list of costs for each variant, by round. */
-  private final List<List<Segment.Cost>> costs = new ArrayList<>();
+  private int segments;
 
   /** What is compared, the first variant being the measure of the others. */
-  Comparison(List<ComparedWorkflow> variants, int rounds, int count, int atOnce) {
+  Comparison(Stage stage, List<ComparedWorkflow> variants) {
+    this.stage = stage;
     this.variants = List.copyOf(variants);
-    this.rounds = rounds;
-    this.count = count;
-    this.atOnce = atOnce;
+  }
+
+  /** Runs the rounds, and writes a row for each variant under {@link #HEAD}. */
+  String rows(int rounds, int count, int atOnce) {
+    List<List<Segment.Cost>> costs = new ArrayList<>();
     variants.forEach(_ -> costs.add(new ArrayList<>()));
-  }
-
-  /** Runs all rounds, and writes a table. */
-  String table() {
     for (int round = 0; round < rounds; round++) {
-      round(round);
-    }
-    StringBuilder text = new StringBuilder();
-    text.append("| %d at once | ".formatted(atOnce));
-    variants.forEach(variant -> text.append(variant.name()).append(" | "));
-    variants.stream().skip(1).forEach(v -> text.append(v.name()).append(" × | "));
-    text.append("\n|").append(" --- |".repeat(variants.size() * 2)).append('\n');
-    row(text, "latency, p50, ms", Segment.Cost::whole);
-    row(text, "approval to next step, p50, ms", Segment.Cost::onward);
-    row(text, "CPU of the worker for a run, ms", Segment.Cost::worker);
-    row(text, "CPU of the JVM for a run, ms", Segment.Cost::process);
-    row(text, "history, events", cost -> cost.size().events());
-    row(text, "history, KB", cost -> cost.size().bytes() / 1000.0);
-    return text.toString();
-  }
-
-  private void round(int round) {
-    try (Stage stage = new Stage()) {
-      for (ComparedWorkflow variant : variants) {
-        var _ = new Segment(stage, variant).measure("warm", WARM, atOnce);
-      }
       for (int i = 0; i < variants.size(); i++) {
         int which = round % 2 == 0 ? i : variants.size() - 1 - i;
         System.gc();
-        costs.get(which).add(new Segment(stage, variants.get(which)).measure("run", count, atOnce));
+        Segment segment = new Segment(stage, variants.get(which));
+        costs.get(which).add(segment.measure("run" + segments++, count, atOnce));
       }
     }
+    return IntStream.range(0, variants.size())
+        .mapToObj(i -> row(atOnce, i, costs.get(i), costs.getFirst()))
+        .collect(Collectors.joining());
   }
 
-  private void row(StringBuilder text, String what, ToDoubleFunction<Segment.Cost> cost) {
-    text.append("| ").append(what).append(" | ");
-    for (List<Segment.Cost> own : costs) {
-      text.append(Figures.of(own.stream().map(cost::applyAsDouble).toList()).text());
-      text.append(" | ");
-    }
-    for (List<Segment.Cost> own : costs.subList(1, costs.size())) {
-      List<Double> ratios = new ArrayList<>();
-      for (int round = 0; round < own.size(); round++) {
-        ratios.add(
-            cost.applyAsDouble(own.get(round)) / cost.applyAsDouble(costs.getFirst().get(round)));
-      }
-      text.append("**").append(Figures.of(ratios).text()).append("** | ");
-    }
-    text.append('\n');
+  private String row(int atOnce, int variant, List<Segment.Cost> own, List<Segment.Cost> base) {
+    List<String> cells = new ArrayList<>(List.of("" + atOnce, variants.get(variant).name()));
+    TIMES.forEach(time -> cells.add(variant == 0 ? median(time, own) : ratio(time, own, base)));
+    Stage.Size size = own.getFirst().size();
+    cells.add(String.valueOf(size.events()));
+    cells.add("%.1f KB".formatted(size.bytes() / 1000.0));
+    return "| " + String.join(" | ", cells) + " |\n";
+  }
+
+  private static String median(Measure measure, List<Segment.Cost> costs) {
+    List<Double> values = costs.stream().map(measure.of()::applyAsDouble).toList();
+    return measure.format().formatted(Figures.of(values).median());
+  }
+
+  private static String ratio(Measure measure, List<Segment.Cost> own, List<Segment.Cost> base) {
+    ToDoubleFunction<Segment.Cost> of = measure.of();
+    List<Double> ratios =
+        IntStream.range(0, own.size())
+            .mapToObj(round -> of.applyAsDouble(own.get(round)) / of.applyAsDouble(base.get(round)))
+            .toList();
+    return "× " + Figures.of(ratios).text();
   }
 }

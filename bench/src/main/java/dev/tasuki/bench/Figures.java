@@ -20,6 +20,11 @@ record Figures(double median, double least, double most) {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
+  /** Without decimals: median (least–most). */
+  String whole() {
+    return "%,.0f (%,.0f–%,.0f)".formatted(median, least, most);
+  }
+
   /** With two decimals: median (least–most). */
   String text() {
     return "%.2f (%.2f–%.2f)".formatted(median, least, most);

@@ -5,6 +5,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.NextAnswer;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.journal.AttemptEntries;
 import dev.tasuki.journal.Journal;
@@ -50,6 +51,15 @@ final class NoopHands implements DynamicActivity {
       journal.append(entries.intent(Starts.REQUESTER.name(), List.of(Starts.APPROVER.name())));
       journal.report(entries.outcome(answer)).join();
     }
-    return answer;
+    return answer.followedBy(next(told, answer));
+  }
+
+  /** The reads that follow do nothing either. */
+  private static List<NextAnswer> next(Map<?, ?> call, ActionAnswer answer) {
+    return call.get("next") instanceof List<?> reads
+        ? reads.stream()
+            .map(read -> NextAnswer.of(String.valueOf(((Map<?, ?>) read).get("step")), answer))
+            .toList()
+        : List.of();
   }
 }

@@ -22,12 +22,33 @@ final class ComparisonTest {
   @Test
   void eachVariantIsApprovedOnceAndRunsAllTenSteps() {
     for (ComparedWorkflow variant :
-        List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.compared()))) {
+        List.of(new ByHand(), new ByRunbook("runbook", BenchRunbooks.chained()))) {
       Segment.Cost cost = new Segment(stage, variant).measure(variant.type() + "-t", 2, 2);
       assertThat(cost.onward()).isPositive();
       assertThat(cost.worker()).isPositive().isLessThan(cost.process());
-      assertThat(cost.size().events()).isGreaterThan(BenchRunbooks.STEPS * 3);
+      assertThat(cost.size().events()).isGreaterThan(BenchRunbooks.STEPS * 6);
     }
+  }
+
+  @Test
+  void readsThatStandTogetherNeedLessThanHalfOfTheEvents() {
+    List<String> rows =
+        new Comparison(
+                stage, List.of(new ByHand(), new ByRunbook("together", BenchRunbooks.compared())))
+            .rows(1, 2, 2)
+            .lines()
+            .toList();
+    assertThat(rows).hasSize(2);
+    assertThat(events(rows.getLast())).isLessThan(events(rows.getFirst()) / 2);
+  }
+
+  private static int events(String row) {
+    return Integer.parseInt(row.split("\\|", -1)[7].strip());
+  }
+
+  @Test
+  void parkedRunsAreMeasured() {
+    assertThat(ParkedMemory.table(List.of(new ByHand()), 10)).contains("| hand-written |", " KB |");
   }
 
   @Test

@@ -155,8 +155,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theBenchKnowsOnlyTheDefinitionsAndTheWorkflowsAndNobodyKnowsIt() {
-    assertKnowNone(in(BENCH), in(ACTIVITIES, APPLICATIONS));
+  void nobodyKnowsTheBench() {
     assertKnowNone(not(in(BENCH)), in(BENCH));
   }
 

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /**
  * Reads histories from the server. What it finds never changes, so it is kept, the last used of it.
  */
-final class TemporalHistories implements RunHistories {
+public final class TemporalHistories implements RunHistories {
   private static final int KEPT = 200;
   private static final int PAGE_EVENTS = 1_000;
   private static final long ANSWER_SECONDS = 10;
@@ -43,7 +43,7 @@ final class TemporalHistories implements RunHistories {
   private final Map<String, ExecutionStart> beginnings = kept();
   private final Map<String, ChildOrder> orders = kept();
 
-  TemporalHistories(WorkflowClient client) {
+  public TemporalHistories(WorkflowClient client) {
     this.client = client;
   }
 
