@@ -91,7 +91,9 @@ class MatchRunbooksHandTest {
         .first()
         .isEqualTo(
             new MatchRunbooks.Candidate(
-                "db-failover", "データベース接続障害のフェイルオーバー", "名前またはタイトルに一致: データベース, 接続"));
+                "db-failover",
+                "データベース接続障害のフェイルオーバー",
+                "名前またはタイトルに一致: データベース, 接続; よくある状況の説明に一致: 接続でき"));
   }
 
   @Test

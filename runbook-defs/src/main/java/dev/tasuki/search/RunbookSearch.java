@@ -1,12 +1,13 @@
 package dev.tasuki.search;
 
 import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Trigger;
 import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.search.IndexedRunbook.Section;
+import dev.tasuki.search.IndexedRunbook.Term;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,9 +27,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Ranks runbooks: first by how many of the alerts their triggers name, then by words. A word weighs
- * more the fewer runbooks have it, and more in a title than in a summary. So does what it means, by
- * {@link Synonyms}.
+ * Ranks runbooks: first by how many of the alerts their triggers name, then by words. As in BM25, a
+ * word weighs more the fewer runbooks have it, and the more of a runbook's texts do. So does what
+ * it means, by {@link Synonyms}.
  *
  * <p>People often tell of several troubles at once. So a word weighs less for each runbook further
  * up that is about it, and one about the other words comes up.
@@ -38,19 +39,25 @@ public final class RunbookSearch {
   private static final double ONE_KANJI = 0.3;
 
   /** A rare word is often shared by chance; a line of the synonyms is about troubles. */
-  private static final double MEANING = 1.5;
+  private static final double MEANING = 2;
+
+  /** The count at which a word has half of the weight that it can get: k1 of BM25. */
+  private static final double HALFWAY = 3;
+
+  /** How far a runbook of few words gains over one of many, from 0 to 1: b of BM25. */
+  private static final double BY_LENGTH = 0.5;
 
   /** What is left of a word's weight below a runbook that has it in its title or symptoms. */
-  private static final double ANSWERED = 0.7;
+  private static final double ANSWERED = 0.8;
 
   /** A sentence fits no runbook by one word alone. */
   private static final int FEWEST_WORDS = 2;
 
-  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
   private static final Pattern ALERT_NAME =
       Pattern.compile("(?<![A-Za-z])[A-Z]++[a-z0-9]++[A-Z]\\w*+");
 
-  private final List<Indexed> all;
+  private final List<IndexedRunbook> all;
+  private final double usualLength;
 
   /**
    * A runbook that fits.
@@ -70,21 +77,6 @@ public final class RunbookSearch {
     }
   }
 
-  private enum Section {
-    TITLE(3, "its name or title has %s"),
-    SYMPTOMS(3, "one of its symptoms has %s"),
-    TRIGGERS(2, "its trigger has %s"),
-    SUMMARY(1, "its summary or category has %s");
-
-    private final int weight;
-    private final String reason;
-
-    Section(int weight, String reason) {
-      this.weight = weight;
-      this.reason = reason;
-    }
-  }
-
   /** What a condition says of an alert of which only the name is known. */
   private enum Holding {
     NO,
@@ -92,10 +84,9 @@ public final class RunbookSearch {
     YES
   }
 
-  private record Indexed(CheckedRunbook runbook, String text, Map<String, Section> stems) {}
-
   public RunbookSearch(Collection<CheckedRunbook> runbooks) {
-    all = runbooks.stream().map(RunbookSearch::indexed).toList();
+    all = runbooks.parallelStream().map(IndexedRunbook::of).toList();
+    usualLength = all.stream().mapToDouble(IndexedRunbook::length).average().orElse(1);
   }
 
   /**
@@ -104,14 +95,14 @@ public final class RunbookSearch {
    * @param category empty for any
    */
   public List<Ranked> rank(List<String> alerts, String category, String text) {
-    Map<String, String> words = terms(text + " " + String.join(" ", alerts));
+    Map<String, String> words = SearchText.terms(text + " " + String.join(" ", alerts));
     Map<String, Long> having = new HashMap<>();
     words
         .keySet()
         .forEach(
             stem ->
                 having.put(
-                    stem, all.stream().filter(one -> one.stems().containsKey(stem)).count()));
+                    stem, all.stream().filter(one -> one.terms().containsKey(stem)).count()));
     Question asked = new Question(alerts, category, text, words, having);
     List<Scored> left =
         all.stream()
@@ -204,7 +195,7 @@ public final class RunbookSearch {
       Map<String, String> words,
       Map<String, Long> having) {}
 
-  private Scored scored(Indexed one, Question asked) {
+  private Scored scored(IndexedRunbook one, Question asked) {
     List<Trigger> triggers = one.runbook().definition().triggers();
     List<String> named =
         asked.alerts().stream()
@@ -215,27 +206,29 @@ public final class RunbookSearch {
     if (!named.isEmpty()) {
       reasons.add("its trigger names " + String.join(", ", named));
     }
-    Set<String> told = terms(String.join(" ", named)).keySet();
+    Set<String> told = SearchText.terms(String.join(" ", named)).keySet();
     SortedMap<String, Double> weights = new TreeMap<>();
     Set<String> about = new HashSet<>();
     Set<String> said = new HashSet<>();
+    double halfway = HALFWAY * (1 - BY_LENGTH + BY_LENGTH * one.length() / usualLength);
     for (Section section : Section.values()) {
       List<String> found = new ArrayList<>();
       for (Map.Entry<String, String> word : asked.words().entrySet()) {
-        if (one.stems().get(word.getKey()) == section && !told.contains(word.getKey())) {
+        String stem = word.getKey();
+        Term term = one.terms().get(stem);
+        if (term != null && term.section() == section && !told.contains(stem)) {
           if (said.add(SearchText.stem(word.getValue()))) {
             found.add(word.getValue());
           }
-          String stem = word.getKey();
-          weights.put(
-              stem, section.weight * share(stem) * rarity(asked.having().getOrDefault(stem, 1L)));
+          double much = term.count() / (term.count() + halfway);
+          weights.put(stem, much * share(stem) * rarity(asked.having().getOrDefault(stem, 1L)));
           if (section == Section.TITLE || section == Section.SYMPTOMS) {
             about.add(stem);
           }
         }
       }
       if (!found.isEmpty()) {
-        reasons.add(section.reason.formatted(String.join(", ", found)));
+        reasons.add(section.reason(found));
       }
     }
     String typed = SearchText.of(asked.text()).strip();
@@ -263,13 +256,6 @@ public final class RunbookSearch {
     return Math.log1p((all.size() - having + 0.5) / (having + 0.5));
   }
 
-  /** Its words by their stems, then what they mean. */
-  private static Map<String, String> terms(String text) {
-    Map<String, String> terms = SearchText.words(text);
-    terms.putAll(Synonyms.in(text));
-    return terms;
-  }
-
   /** A trigger that takes any alert, or any but this one, does not name it. */
   private static boolean names(Trigger trigger, String alert) {
     return holding(trigger, alert).compareTo(holding(trigger, "")) > 0;
@@ -283,29 +269,5 @@ public final class RunbookSearch {
     } catch (RunbookException needsMoreThanTheName) {
       return Holding.DEPENDS;
     }
-  }
-
-  private static Indexed indexed(CheckedRunbook runbook) {
-    RunbookDefinition written = runbook.definition();
-    RunbookDefinition japanese = runbook.definition("ja");
-    String title = String.join("\n", written.id(), written.title(), japanese.title());
-    String summary =
-        String.join(
-            "\n", written.category(), written.summary().orElse(""), japanese.summary().orElse(""));
-    String triggers =
-        written.triggers().stream()
-            .map(trigger -> trigger.when().text())
-            .collect(Collectors.joining("\n"));
-    String quoted =
-        QUOTED.matcher(triggers).results().map(MatchResult::group).collect(Collectors.joining(" "));
-    Map<String, Section> stems = new HashMap<>();
-    terms(summary).keySet().forEach(stem -> stems.put(stem, Section.SUMMARY));
-    SearchText.words(quoted).keySet().forEach(stem -> stems.put(stem, Section.TRIGGERS));
-    String symptoms =
-        String.join("\n", written.symptoms()) + "\n" + String.join("\n", japanese.symptoms());
-    terms(symptoms).keySet().forEach(stem -> stems.put(stem, Section.SYMPTOMS));
-    terms(title).keySet().forEach(stem -> stems.put(stem, Section.TITLE));
-    return new Indexed(
-        runbook, SearchText.of(String.join("\n", title, summary, symptoms, triggers)), stems);
   }
 }

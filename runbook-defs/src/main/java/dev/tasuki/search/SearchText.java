@@ -19,7 +19,7 @@ final class SearchText {
   private static final Pattern CAMEL_CASE =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})");
   private static final Pattern ENDING =
-      Pattern.compile("(?<=...)(?:ements?|ures?|ions?|ing|ie[ds]|ed|es?|y|(?<!s)s|ー)$");
+      Pattern.compile("(?<=...)(?:ements?|ures?|ions?|ing|ie[ds]|ed|es?|(?<!p)ly|y|(?<!s)s|ー)$");
   private static final Pattern DOUBLED = Pattern.compile("(?<=..)([gmnprt])\\1$");
   private static final Pattern COMMON =
       Pattern.compile(
@@ -62,6 +62,13 @@ final class SearchText {
         .flatMap(SearchText::parts)
         .forEach(word -> words.putIfAbsent(stem(word), word));
     return words;
+  }
+
+  /** Its words by their stems, then what they mean. */
+  static SequencedMap<String, String> terms(String text) {
+    SequencedMap<String, String> terms = words(text);
+    terms.putAll(Synonyms.in(text));
+    return terms;
   }
 
   static String stem(String word) {

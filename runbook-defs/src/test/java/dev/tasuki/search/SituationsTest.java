@@ -3,11 +3,17 @@ package dev.tasuki.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.check.RunbookChecker;
 import dev.tasuki.library.Library;
+import dev.tasuki.library.ShippedFiles;
 import dev.tasuki.search.RunbookSearch.Ranked;
+import dev.tasuki.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,8 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Troubles that are told in words lead to the shipped runbooks. */
 final class SituationsTest {
-  private static final RunbookSearch SEARCH =
-      new RunbookSearch(Library.load(List.of(), StandardCatalogue.get()).runbooks().values());
+  private static final Collection<CheckedRunbook> SHIPPED =
+      Library.load(List.of(), StandardCatalogue.get()).runbooks().values();
+  private static final RunbookSearch SEARCH = new RunbookSearch(SHIPPED);
 
   static Stream<String> situations() throws IOException {
     return Files.readAllLines(Path.of("src/test/resources/situations.txt")).stream()
@@ -48,6 +55,43 @@ final class SituationsTest {
   @ValueSource(strings = {"node disk kafka", "the printer is out of paper", "今日の昼は何を食べよう"})
   void keyWordsOfWhichOneFitsNothingAndSentencesAboutOtherThingsFindNothing(String text) {
     assertThat(typed(text)).isEmpty();
+  }
+
+  @Test
+  void everyShippedRunbookHasExamplesInBothLanguages() {
+    for (String id : ShippedFiles.folders().keySet()) {
+      if (!id.startsWith("drill-")) {
+        assertThat(Examples.of(id))
+            .as(id)
+            .anyMatch(line -> line.matches("\\p{ASCII}+"))
+            .anyMatch(line -> line.matches(".*\\p{IsHiragana}.*"));
+      }
+    }
+  }
+
+  @Test
+  void aFewSymptomsLetATeamsRunbookComeBeforeTheShippedOnes() {
+    String text =
+        """
+        runbook: ledger-resume
+        title: Resume the ledger consumer
+        category: other
+        owner: "@sre"
+        symptoms: [Kafka consumer lag grows, balances are stale]
+        target: none
+        steps: [{ wait: 1s }]
+        """;
+    List<CheckedRunbook> all = new ArrayList<>(SHIPPED);
+    all.add(
+        RunbookChecker.check(new SourceText("own.yaml", text), StandardCatalogue.get())
+            .runbook()
+            .orElseThrow());
+
+    assertThat(
+            ids(
+                new RunbookSearch(all)
+                    .rank(List.of(), "", "Customers see old balances and Kafka is falling behind")))
+        .startsWith("ledger-resume");
   }
 
   @Test
