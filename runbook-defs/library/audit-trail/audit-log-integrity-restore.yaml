@@ -48,7 +48,7 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        None of ${steps.logs.files} logs and ${steps.signed.files} digests (a whole day has 24) shows a deletion or a second
+        None of ${counted(steps.logs.files, "log")} and ${counted(steps.signed.files, "digest")} (a whole day has 24) shows a deletion or a second
         version. A version that was deleted by its id leaves no trace here: run aws cloudtrail validate-logs, and look at replicas.
   - set: { good: min(vars.times) - duration("1s") }
   - id: finding
@@ -56,7 +56,7 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${steps.logs.damaged} of ${steps.logs.files} logs and ${steps.signed.damaged} of ${steps.signed.files} digests were deleted
+        ${steps.logs.damaged} of ${counted(steps.logs.files, "log")} and ${steps.signed.damaged} of ${counted(steps.signed.files, "digest")} were deleted
         or written again, the first at ${min(vars.times)}. Old versions expire after
         ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " days" : "no set time"}. It would bring back what they were
         before. Look at who did it, and stop them first with compromised-identity-contain.
@@ -65,7 +65,7 @@ steps:
   - id: each
     title: Bring logs and digests back
     gate: >-
-      Bring ${vars.damaged} files of s3://${params.bucket}/${params.folder} and its digests back to ${vars.good}?
+      Bring ${counted(vars.damaged, "file")} of s3://${params.bucket}/${params.folder} and its digests back to ${vars.good}?
       No version is deleted. Files that were delivered after that time are not touched, even if they were altered.
     foreach: { in: ["${params.folder}", "${vars.digests}"], as: folder }
     steps:
@@ -76,7 +76,7 @@ steps:
                 incident: "audit-${int(run.started)}" }
         evidence: What the recovery did
       - assert: steps.restore.ok
-        message: ${steps.restore.failed} files could not be brought back. If they are archived, fetch them, and retry.
+        message: ${counted(steps.restore.failed, "file")} could not be brought back. If they are archived, fetch them, and retry.
         on-failure: hold
 
   # Only the signatures prove that nothing is missing.

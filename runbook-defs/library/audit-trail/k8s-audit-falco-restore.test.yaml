@@ -15,7 +15,7 @@ cases:
   - name: diagnose says what is off
     mode: diagnose
     people: []
-    expect: { outcome: done, ran: [], message: "off: audit. 4 of 6 pods" }
+    expect: { outcome: done, ran: [], message: "off: audit. Ready pods of Falco: 4 of 6" }
   - name: the log is switched on, and Falco is restarted
     more-people: [{ at: restart, by: hanako, approve: true }]
     expect:

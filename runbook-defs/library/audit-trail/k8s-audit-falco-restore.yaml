@@ -46,15 +46,16 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        The logs are on, and Falco runs on ${steps.it.ready} nodes. If the cluster has more, look at the node selector and the
+        The logs are on, and Falco runs on ${counted(steps.it.ready, "node")}. If the cluster has more, look at the node selector and the
         tolerations of ${params.namespace}/${params.falco}. If no alerts arrive, look at falcosidekick.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Logs that are off: ${listed(steps.it.off, "none")}. ${steps.it.ready} of ${steps.it.wanted} pods of Falco are Ready. It would
-        switch those logs on, and restart Falco if pods fail. Look at who did this; if nobody owns up, use
+        Logs that are off: ${listed(steps.it.off, "none")}.
+        ${steps.it.wanted == 0 ? "Falco has no pods here" : "Ready pods of Falco: " + string(steps.it.ready) + " of " + string(steps.it.wanted)}.
+        It would switch those logs on, and restart Falco if pods fail. Look at who did this; if nobody owns up, use
         compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes, "none were found")}.
 
 protect:
@@ -92,7 +93,7 @@ act:
     steps:
       - id: restart
         title: Restart Falco
-        gate: Only ${steps.it.ready} of ${steps.it.wanted} pods of Falco are Ready. Restart all? Each node is unwatched for a moment.
+        gate: Only ${steps.it.ready} of ${counted(steps.it.wanted, "pod")} of Falco are Ready. Restart all? Each node is unwatched for a moment.
         action: kubernetes.rollout
         with: { op: restart, kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
         undo: { none: A restart cannot be taken back. }

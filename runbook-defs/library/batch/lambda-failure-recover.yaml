@@ -61,7 +61,7 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${params.name} fails in ${steps.rate.percent} % of calls; ${steps.rate.throttled} were throttled. No remedy fits
+        ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. No remedy fits
         version ${steps.fn.version} of ${steps.fn.modified}. For errors, look at its log, role and what it calls, or give
         "toVersion" or "skipRecords". For throttles, look at the account's quota and whether somebody reserved 0 to switch it off.
   - set:
@@ -74,7 +74,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.name} fails in ${steps.rate.percent} % of calls; ${steps.rate.throttled} were throttled. It runs version
+        ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. It runs version
         ${steps.fn.version} of ${steps.fn.modified}, and its longest call took ${steps.fn.longest} of ${steps.fn.timeout} s.
         It would set its ${vars.what.en} to ${vars.remedy[1]}. Look at its log, and at the systems that it calls.
 

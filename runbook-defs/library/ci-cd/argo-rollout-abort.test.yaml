@@ -16,7 +16,7 @@ cases:
   - name: diagnose counts the pods of both versions
     mode: diagnose
     people: []
-    expect: { outcome: done, ran: [], message: "1 pods of the new version (api:1.8), and 3 Ready pods" }
+    expect: { outcome: done, ran: [], message: "1 pod of the new version (api:1.8), and 3 Ready pods" }
   - name: the update is aborted
     expect: { outcome: done, ran: [abort], inputs: { abort: { uid: u1, subresource: status, patch: { status: { abort: true } } } } }
   - name: a stable version that lacks pods holds the run, and an undo resumes the update

@@ -55,8 +55,8 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.rollout} runs ${steps.rollout.updated} pods of the new version (${listed(steps.rollout.images, "of a workloadRef")}), and
-        ${steps.stable.ready[0]} Ready pods of the stable one, of ${steps.rollout.wanted} wanted. It would abort the update.
+        ${params.rollout} runs ${counted(steps.rollout.updated, "pod")} of the new version (${listed(steps.rollout.images, "of a workloadRef")}), and
+        ${counted(steps.stable.ready[0], "Ready pod")} of the stable one, of ${steps.rollout.wanted} wanted. It would abort the update.
         Look at its AnalysisRuns, and at whether the new version has migrated data.
 
 protect:
@@ -72,7 +72,7 @@ act:
     title: Abort the update
     gate: >-
       Abort the update of ${params.rollout}? All traffic goes back to the stable version, which has
-      ${steps.stable.ready[0]} Ready pods of ${steps.rollout.wanted} wanted.
+      ${counted(steps.stable.ready[0], "Ready pod")} of ${steps.rollout.wanted} wanted.
     guards:
       - canary-still-out: { namespace: "${params.namespace}", rollout: "${params.rollout}", version: "${steps.rollout.fresh}" }
     action: kubernetes.patch

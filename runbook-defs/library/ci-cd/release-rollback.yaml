@@ -105,7 +105,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${steps.app.desired} pods are available, and
+        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${counted(steps.app.desired, "pod")} are available, and
         ${steps.app.failing == 0 ? "none fails" : string(steps.app.failing) + " fail (" + steps.app.fault.status + ")"}. It would roll back to ${vars.to}.
         Look at whether it migrated data, and at what changed: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}
 

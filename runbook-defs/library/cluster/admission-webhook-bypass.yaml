@@ -40,7 +40,7 @@ decide:
       outcome: done
       message: >-
         The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}. It would restart its
-        Deployment (${listed(vars.hook.deployment, "none was found")}; ${vars.hook.ready} Ready pods). Without one, or if it blocks its
+        Deployment (${listed(vars.hook.deployment, "none was found")}; ${counted(vars.hook.ready, "Ready pod")}). Without one, or if it blocks its
         own pods, give "bypass". Look at what it enforces, and for an x509 error at its certificate and caBundle.
   - id: something
     assert: vars.restart || params.bypass

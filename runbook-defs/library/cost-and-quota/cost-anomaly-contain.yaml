@@ -54,7 +54,7 @@ decide:                                   # a false assert undoes and ends the r
   - set: { ids: "vars.chosen.map(i, i.id)", names: 'vars.chosen.map(i, i.text).join(", ")' }
   - assert: steps.suspects.threats in ["0", "?"]
     message: >-
-      ${vars.dollars} USD too much, and GuardDuty has ${steps.suspects.threats} severe findings on the new instances.
+      ${vars.dollars} USD too much, and GuardDuty has ${counted(steps.suspects.threats, "severe finding")} on the new instances.
       Stopping would destroy evidence. Isolate them, and run compromised-identity-contain for who started them.
   - when: size(vars.ids) == 0 && !params.group.hasValue() && !params.planned
     finish:
@@ -70,7 +70,7 @@ decide:                                   # a false assert undoes and ends the r
       message: >-
         ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would
         ${params.group.optMap(g, "cap the group " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")}, and leave
-        ${steps.suspects.spared} other new instances running. GuardDuty
+        ${counted(steps.suspects.spared, "other new instance")} running. GuardDuty
         ${steps.suspects.threats == "0" ? "has no severe finding on them" : "is off or unreadable, so an attack is not ruled out"}.
         Look at who started them, and ask whether they are needed.
   - assert: size(vars.ids) <= 20 || params.planned
@@ -89,7 +89,7 @@ act:
     title: Tag and stop the instances
     when: size(vars.ids) > 0
     gate: >-
-      Stop ${size(vars.ids)} instances, for ${vars.dollars} USD too much since ${vars.day}? EBS volumes stay; memory,
+      Stop ${counted(size(vars.ids), "instance")}, for ${vars.dollars} USD too much since ${vars.day}? EBS volumes stay; memory,
       local disks and addresses that are not elastic are lost.
       GuardDuty ${steps.suspects.threats == "0" ? "has no severe finding on them"
       : "is off or unreadable. If this is an attack, stopping destroys evidence"}. ${vars.names}

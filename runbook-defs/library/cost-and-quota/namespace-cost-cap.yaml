@@ -65,9 +65,9 @@ protect:
 
 act:
   - id: cap
-    title: Cap ${params.namespace} at ${vars.most} pods
+    title: Cap ${params.namespace} at ${counted(vars.most, "pod")}
     gate: >-
-      Cap ${params.namespace} at ${vars.most} pods? It has ${steps.pods.count}, and a day costs ${int(steps.costs.most)} more than before.
+      Cap ${params.namespace} at ${counted(vars.most, "pod")}? It has ${steps.pods.count}, and a day costs ${int(steps.costs.most)} more than before.
       Further pods are refused, also those that real demand or a release needs.
     action: kubernetes.apply
     with: { kind: ResourceQuota, namespace: "${params.namespace}", name: tasuki-cost-cap,
@@ -92,5 +92,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${params.namespace} cannot grow beyond ${vars.most} pods, and costs as much as before the run. Have its team mend the
+        ${params.namespace} cannot grow beyond ${counted(vars.most, "pod")}, and costs as much as before the run. Have its team mend the
         cause, then delete the ResourceQuota tasuki-cost-cap.

@@ -65,7 +65,7 @@ steps:
   - id: fallBack
     title: Launch On-Demand for a while
     gate: >-
-      Let ${params.group} launch only On-Demand for ${params.keepFor.getHours()} hours? It lacks ${vars.missing} now, and may
+      Let ${params.group} launch only On-Demand for ${counted(params.keepFor.getHours(), "hour")}? It lacks ${vars.missing} now, and may
       grow to ${steps.group.most}. On-Demand often costs three times as much as Spot.
     lock: spot/${params.group}
     steps:

@@ -47,7 +47,7 @@ steps:
       message: >-
         ${params.database} (${steps.backup.engine}) can be restored to any time from ${steps.backup.earliest} to
         ${steps.backup.latest}. It would restore a copy as of ${vars.time}, which lacks the writes of the
-        ${(run.started - vars.time).getMinutes()} minutes since. Look at when the damage began, and at who writes to it.
+        ${counted((run.started - vars.time).getMinutes(), "minute")} since. Look at when the damage began, and at who writes to it.
 
   # Restore beside it. Applications notice nothing yet.
   - id: copy

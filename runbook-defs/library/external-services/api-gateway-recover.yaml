@@ -61,7 +61,7 @@ decide:
       outcome: done
       message: >-
         ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx,
-        at up to ${int(steps.api.rate)} requests a second. It would change ${vars.what.en} from ${vars.remedy[1]} to
+        at up to ${counted(int(steps.api.rate), "request")} a second. It would change ${vars.what.en} from ${vars.remedy[1]} to
         ${vars.remedy[2]}. Look at the access log, and at the back end.
 
 act:

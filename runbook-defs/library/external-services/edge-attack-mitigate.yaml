@@ -51,7 +51,7 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        Of ${steps.traffic.sampled} sampled requests that ${steps.traffic.name} let through, no address that may be blocked sent
+        Of ${counted(steps.traffic.sampled, "sampled request")} that ${steps.traffic.name} let through, no address that may be blocked sent
         ${params.share} % and 20 at least. Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. Against many
         addresses add a rate rule or a challenge, first as Count. With Shield Advanced, call its response team.
   - when: steps.traffic.setId == ""
@@ -67,7 +67,7 @@ steps:
       message: >-
         Addresses that send ${params.share} % or more of what ${steps.traffic.name} lets through: ${vars.sources.join(", ")}.
         Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. It would block them for
-        ${params.keepFor.getHours()} hours. Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
+        ${counted(params.keepFor.getHours(), "hour")}. Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
 
   # One question covers the block and its end. Other runs may add to the set meanwhile.
   - id: before
@@ -81,7 +81,7 @@ steps:
   - id: mitigate
     title: Block the addresses for a while
     gate: >-
-      Block ${vars.added.join(", ")} for ${params.keepFor.getHours()} hours, wherever ${params.ipSet} is used?
+      Block ${vars.added.join(", ")} for ${counted(params.keepFor.getHours(), "hour")}, wherever ${params.ipSet} is used?
       Everybody behind these addresses is locked out, customers too, if the rule of that set blocks and does not only count.
     lock: address/${vars.added[0]}
     steps:

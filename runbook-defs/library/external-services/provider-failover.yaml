@@ -69,7 +69,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.deployment} uses ${steps.before.value}, and ${params.to} answers. It would switch, and restart ${steps.app.desired} pods.
+        ${params.deployment} uses ${steps.before.value}, and ${params.to} answers. It would switch, and restart ${counted(steps.app.desired, "pod")}.
         Look at whether the credentials and limits of ${params.to} suffice, and at who else reads ${params.configMap}.
   - id: unmanaged
     assert: params.paused || !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])
@@ -78,7 +78,7 @@ decide:
 act:
   - id: switch
     gate: >-
-      Switch ${params.deployment} from ${steps.before.value} to ${params.to}, and restart its ${steps.app.desired} pods? All that
+      Switch ${params.deployment} from ${steps.before.value} to ${params.to}, and restart its ${counted(steps.app.desired, "pod")}? All that
       read ${params.configMap} follow. A request that timed out at one provider and is repeated at the other may count twice.
     guards:
       - provider-answers: { url: "${params.toUrl}" }

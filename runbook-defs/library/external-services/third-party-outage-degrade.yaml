@@ -72,21 +72,20 @@ decide:
       outcome: handed-over
       message: >-
         The partner is down (${steps.partner.says}), and no Lambda consumer of ${steps.sources.names[0]} runs. Stop other
-        consumers by hand. Messages expire after ${steps.queue.retentionHours} hours. Start this again once it is back.
+        consumers by hand. Messages expire after ${counted(steps.queue.retentionHours, "hour")}. Start this again once it is back.
   - id: findingBack
     when: run.mode == "diagnose" && steps.partner.up
     finish:
       outcome: done
       message: >-
-        The partner answers, and ${params.deadLetters} holds ${steps.partner.messages} dead letters. It would send them
+        The partner answers, and ${params.deadLetters} holds ${counted(steps.partner.messages, "dead letter")}. It would send them
         again, ${params.rate} a second. Look at the consumer's log: did they fail because of the partner?
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        The partner is down (${steps.partner.says}): ${steps.partner.messages} dead letters, and ${steps.queue.messages} messages
-        that expire after ${steps.queue.retentionHours} hours. It would stop the consumers of ${steps.sources.names[0]} until the
+        The partner is down (${steps.partner.says}): ${counted(steps.partner.messages, "dead letter")}, and ${counted(steps.queue.messages, "message that expires", "messages that expire")} after ${counted(steps.queue.retentionHours, "hour")}. It would stop the consumers of ${steps.sources.names[0]} until the
         partner is back. Look at its status page, open a ticket there, and see whether the queue also carries other work.
 
 protect:

@@ -68,7 +68,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${vars.pods.available} of ${vars.pods.desired} pods of CoreDNS are available. Answers that fail or are slow:
+        ${vars.pods.available} of ${counted(vars.pods.desired, "pod")} of CoreDNS are available. Answers that fail or are slow:
         ${listed(steps.dns.percent, "not measured")}. It would scale it to ${vars.wanted}, or restart it if it has that many.
         Look at its last release, at ${vars.pods.release.at}; eks-addon-recover takes an add-on's version back.
 

@@ -22,7 +22,7 @@ cases:
   - name: diagnose counts what was left behind
     mode: diagnose
     people: []
-    expect: { outcome: done, ran: [], message: "subnet-a: 2, subnet-c: 9. It would delete 1 interfaces" }
+    expect: { outcome: done, ran: [], message: "subnet-a: 2, subnet-c: 9. It would delete 1 leftover interface" }
   - name: only an old interface is deleted, and settings of the users stay
     answers: { addon: { addon: { configurationValues: '{"env":{}}' } } }
     expect: { outcome: done, ran: [leaked.0/delete], inputs: { leaked.0/delete: { params: { networkInterfaceId: eni-old } } } }

@@ -55,7 +55,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        Free addresses: ${steps.it.free}. It would delete ${size(steps.it.leaked)} interfaces that were left behind, and lower
+        Free addresses: ${steps.it.free}. It would delete ${counted(size(steps.it.leaked), "leftover interface")}, and lower
         the spare addresses of nodes unless the CNI has settings of yours. That buys time: look at adding a CIDR and subnets.
 
 protect:
@@ -69,7 +69,7 @@ protect:
 act:
   - id: leaked
     when: size(steps.it.leaked) > 0
-    gate: Delete ${size(steps.it.leaked)} network interfaces of the VPC CNI that are attached to nothing?
+    gate: Delete ${counted(size(steps.it.leaked), "unattached network interface")} of the VPC CNI?
     foreach: { in: steps.it.leaked, as: eni, max: 20 }
     steps:
       - id: delete

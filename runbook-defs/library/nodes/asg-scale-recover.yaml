@@ -39,7 +39,7 @@ preflight:
   - when: "!steps.group.stuck"
     finish:
       outcome: no-action
-      message: ${params.group} has the ${steps.group.desired} instances it wants, and may grow. Look at its autoscaler.
+      message: ${params.group} has the ${counted(steps.group.desired, "instance")} it wants, and may grow. Look at its autoscaler.
   - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
   - id: template                          # a group that names $Latest or a number does not follow the default
     when: steps.launch.cause == "template" && steps.group.followsDefault != ""
@@ -66,14 +66,14 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${params.group} has ${steps.group.serving} of ${steps.group.desired} instances (maximum ${steps.group.most}).
+        ${params.group} has ${steps.group.serving} of ${counted(steps.group.desired, "instance")} (maximum ${steps.group.most}).
         Its last launch failed with: ${listed(steps.launch.error, "nothing")}. ${steps.launch.advice.en}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.group} has ${steps.group.serving} of ${steps.group.desired} instances (maximum ${steps.group.most}).
+        ${params.group} has ${steps.group.serving} of ${counted(steps.group.desired, "instance")} (maximum ${steps.group.most}).
         Its last launch failed with: ${listed(steps.launch.error, "nothing")}. It would
         ${{"resume": "resume launching, which is suspended", "maximum": "raise the maximum to " + string(vars.most),
         "template": "go back to version " + string(vars.version) + " of the launch template",

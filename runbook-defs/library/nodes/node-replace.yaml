@@ -60,7 +60,7 @@ decide:
       outcome: done
       message: >-
         ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:
-        ${steps.survey.conditionsInWords.en}. It would evict ${steps.survey.pods} pods and replace the node; nothing was changed.
+        ${steps.survey.conditionsInWords.en}. It would evict ${counted(steps.survey.pods, "pod")} and replace the node; nothing was changed.
         Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}.
         Look at the kubelet's log, which goes with the machine.
 

@@ -67,7 +67,7 @@ decide:
       outcome: done
       message: >-
         ${vars.node} (${steps.survey.kindInWords.en}): ${steps.survey.conditionsInWords.en}. It would
-        ${size(vars.roomy) > 0 ? "start a new node first, " : ""}evict ${steps.survey.pods} pods and remove the node.
+        ${size(vars.roomy) > 0 ? "start a new node first, " : ""}evict ${counted(steps.survey.pods, "pod")} and remove the node.
         Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}. Look at the node's events.
 
 protect:
@@ -87,7 +87,7 @@ act:
     title: Retire a node of an Auto Scaling group
     when: steps.survey.provisioner.endsWith("-group")
     lock: [nodes, "node/${vars.node}"]    # one node at a time
-    gate: Drain ${vars.node} (${steps.survey.pods} pods) and terminate its instance?
+    gate: Drain ${vars.node} (${counted(steps.survey.pods, "pod")}) and terminate its instance?
     guards: [nodes-mostly-ready]
     steps:
       - set: { began: now }

@@ -109,7 +109,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${steps.app.failing} of ${steps.app.desired} pods of ${vars.name} fail, and no new release explains it:
+        ${steps.app.failing} of ${counted(steps.app.desired, "pod")} of ${vars.name} fail, and no new release explains it:
         exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would restart them. Look first at what
         they depend on, and at changed ConfigMaps ("setting" puts a value back). Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
 

@@ -101,7 +101,7 @@ act:
       outcome: done
       message: >-
         Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi:
-        exit ${vars.fault.exitCode}, ${vars.fault.restarts} restarts, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")} in this pod, last release at
+        exit ${vars.fault.exitCode}, ${counted(vars.fault.restarts, "restart")}, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")} in this pod, last release at
         ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Look at the memory graph: if it
         only rises, that is a leak, and this only buys time.
   - lock: workload/${vars.app.namespace}/${vars.app.workload}

@@ -50,7 +50,7 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${steps.it.waiting} pods of ${params.namespace} find no node: ${listed(steps.it.scheduler, "no reason is given")}.
+        ${counted(steps.it.waiting, "pod")} of ${params.namespace} find no node: ${listed(steps.it.scheduler, "no reason is given")}.
         If room lacks, start again with "nodegroup", or look at why Karpenter or the Cluster Autoscaler adds none.
         For a volume use pvc-bind-and-mount-recover. Else look at taints, affinities, and who cordoned nodes.
   - id: finding

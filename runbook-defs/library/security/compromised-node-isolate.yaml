@@ -61,16 +61,16 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${vars.id} is the node ${steps.it.node}, with ${steps.pods.count} pods. It would snapshot it and cut it off. An intruder
+        ${vars.id} is the node ${steps.it.node}, with ${counted(steps.pods.count, "pod")}. It would snapshot it and cut it off. An intruder
         there has the Secrets of those pods (namespaces: ${listed(steps.pods.namespaces, "none")}) and the node's role
         (${listed(steps.it.instance.profile, "none")}). Look at whether it was somebody's own work.
 
 act:
   - id: contain
     gate: >-
-      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${steps.pods.count} pods stop serving, whatever their
+      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${counted(steps.pods.count, "pod stops", "pods stop")} serving, whatever their
       disruption budgets say, and their volumes stay attached to it. It leaves its Auto Scaling group for good. Snapshots are
-      locked for ${params.lockDays} days. If "memory" was given, the network stays open until a person has captured it.
+      locked for ${counted(params.lockDays, "day")}. If "memory" was given, the network stays open until a person has captured it.
     lock: node/${steps.it.node}
     guards: [nodes-mostly-ready]
     steps:

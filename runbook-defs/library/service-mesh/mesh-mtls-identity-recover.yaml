@@ -44,7 +44,7 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        A root or issuer of the mesh has ${int(steps.ends.value.orValue(0.0))} hours left. Renew an issuer of cert-manager with
+        A root or issuer of the mesh has ${counted(int(steps.ends.value.orValue(0.0)), "hour")} left. Renew an issuer of cert-manager with
         cluster-certificate-renew. For a root: add the new one to the trusted ones, restart all proxies, issue from it, and only
         then remove the old one. If it has ended, replace both at once and restart everything.
   - id: well

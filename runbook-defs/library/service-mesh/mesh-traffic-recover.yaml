@@ -93,7 +93,7 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: done
           message: >-
-            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${vars.bad[0].ready} Ready pods (${vars.shown.en}).
+            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${counted(vars.bad[0].ready, "Ready pod")} (${vars.shown.en}).
             It would move that traffic to ${vars.good[0]}. Look at whether that can take the load, and who changed the route.
       - id: sized                         # with no pods to compare, the good one's load may at most double
         assert: >-

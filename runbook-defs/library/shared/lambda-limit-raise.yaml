@@ -36,7 +36,7 @@ steps:
   - id: widen
     title: Double the reserved concurrency
     when: params.limit == "concurrency"
-    gate: Let ${params.name} run ${params.to} times at once? What it calls gets up to twice the load.
+    gate: Let ${params.name} run ${counted(params.to, "time")} at once? What it calls gets up to twice the load.
     action: aws.call
     with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
             params: { functionName: "${params.name}", reservedConcurrentExecutions: "${params.to}" } }

@@ -9,4 +9,4 @@ steps:
   - { id: current, action: mesh.route, with: { namespace: "${params.namespace}", service: "${params.service}" } }
   - id: enough
     assert: steps.current.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
-    message: ${params.to} has fewer than ${params.pods} Ready pods. Scale it up first.
+    message: ${params.to} has fewer than ${counted(params.pods, "Ready pod")}. Scale it up first.

@@ -12,7 +12,7 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${vars.workload} has ${steps.app.available} of ${steps.app.desired} pods available. It would restart them.
+        ${vars.workload} has ${steps.app.available} of ${counted(steps.app.desired, "pod")} available. It would restart them.
         Look at istioctl proxy-status or linkerd check --proxy.
   - id: proof
     title: Save the logs of one pod and its proxy as evidence

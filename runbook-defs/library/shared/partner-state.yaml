@@ -10,7 +10,7 @@ steps:
   - id: named
     assert: vars.url != ""
     message: >-
-      ${params.deadLetters} holds ${steps.dead.messages} messages, and no partner is known for it.
+      ${params.deadLetters} holds ${counted(steps.dead.messages, "message")}, and no partner is known for it.
       Give partnerUrl, or tag the queue with tasuki:partner-url.
   - id: answers
     action: http.probe

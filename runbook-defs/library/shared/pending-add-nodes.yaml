@@ -14,11 +14,11 @@ steps:
   - id: room
     assert: vars.wanted > vars.has && size(steps.group.issues) == 0
     message: >-
-      ${params.nodegroup} has ${vars.has} of at most ${steps.group.sizes.maxSize} nodes, and these issues:
+      ${params.nodegroup} has ${vars.has} of at most ${counted(steps.group.sizes.maxSize, "node")}, and these issues:
       ${listed(steps.group.issues, "none")}. Use asg-scale-recover.
   - id: grow
     title: Add nodes to ${params.nodegroup}
-    gate: Grow ${params.nodegroup} from ${vars.has} to ${vars.wanted} nodes? They cost money until somebody removes them.
+    gate: Grow ${params.nodegroup} from ${vars.has} to ${counted(vars.wanted, "node")}? They cost money until somebody removes them.
     lock: nodes
     action: aws.call
     with:

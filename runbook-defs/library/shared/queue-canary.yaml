@@ -12,7 +12,7 @@ steps:
       - id: sample
         title: Send a sample of the dead letters
         gate: >-
-          Send about ten of the ${steps.letters.messages} messages of ${params.name} again, one a second, as a trial?
+          Send about ten of the ${counted(steps.letters.messages, "message")} of ${params.name} again, one a second, as a trial?
           The partner may have processed them already. The rest waits for another question.
         guards:
           - queue-may-redrive: { arn: "${steps.letters.arn}", url: "${params.url}" }
@@ -49,7 +49,7 @@ steps:
         message: The trial moved no message of ${params.name}. Look at the task's failure in SQS.
         on-failure: hold
       - id: stayAway                      # if they return, this is late, and the run waits for a person
-        title: None of the ${steps.halted.sent} messages returns
+        title: None of the ${counted(steps.halted.sent, "message")} returns
         action: aws.call
         with: { service: sqs, operation: GetQueueAttributes,
                 params: { queueUrl: "${steps.letters.url}", attributeNames: [ApproximateNumberOfMessages] } }

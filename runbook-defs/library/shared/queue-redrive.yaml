@@ -14,7 +14,7 @@ steps:
       - id: move
         title: Send the dead letters again
         gate: >-
-          Send the ${steps.dead.messages} messages of ${params.name} again, ${params.rate} a second? The partner may
+          Send the ${counted(steps.dead.messages, "message")} of ${params.name} again, ${params.rate} a second? The partner may
           have processed some of them already: agree only if duplicates do no harm.
         guards:
           - queue-may-redrive: { arn: "${steps.dead.arn}", url: "${params.url}" }

@@ -27,7 +27,7 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${params.name} is ${steps.health.colour}, with ${steps.health.unassigned} shards unassigned. Its disks are not known to be
+        ${params.name} is ${steps.health.colour}, with ${counted(steps.health.unassigned, "shard")} unassigned. Its disks are not known to be
         short, or are not EBS. Look at _cluster/allocation/explain and at JVM memory. Restore a red index from a snapshot.
   - assert: "!steps.settings.busy"
     message: ${params.name} is being changed already. Wait for the end of that.

@@ -54,6 +54,6 @@ steps:
         within: 6h
       - assert: steps.synced.status == "COMPLETE" && steps.synced.failed == 0
         message: >-
-          The sync of ${source} is ${steps.synced.status}, and ${steps.synced.failed} documents have failed. Look at its
+          The sync of ${source} is ${steps.synced.status}, and ${counted(steps.synced.failed, "document has", "documents have")} failed. Look at its
           warnings.
         on-failure: hold

@@ -24,7 +24,7 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.name} was throttled ${steps.load.count} times in 15 minutes. ${steps.load.hot
+        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. ${steps.load.hot
         ? "One partition is hot, so more capacity would not help. Find the key with Contributor Insights, and cache or spread it"
         : vars.units == 0 ? "It is on demand. Look at its maximum throughput, its warm throughput and the quota of the account"
         : "It has as many units as maxUnits allows. Raise that, or slow the callers down"}.
@@ -40,12 +40,12 @@ steps:
       outcome: done
       message: >-
         ${steps.load.count} ${steps.load.side == "Read" ? "reads" : "writes"} of ${vars.name} were throttled in 15 minutes,
-        and not by one hot key. It would raise its ${vars.units} units to ${vars.raised}. Look at who sends more than
+        and not by one hot key. It would raise its ${counted(vars.units, "unit")} to ${vars.raised}. Look at who sends more than
         usual, and whether they retry without a pause.
   - id: raise
-    title: Raise ${vars.name} to ${vars.raised} units
+    title: Raise ${vars.name} to ${counted(vars.raised, "unit")}
     gate: >-
-      Give ${vars.name} ${vars.raised} units for ${steps.load.side == "Read" ? "reads" : "writes"} in place of ${vars.units}?
+      Give ${vars.name} ${counted(vars.raised, "unit")} for ${steps.load.side == "Read" ? "reads" : "writes"} in place of ${vars.units}?
       Their cost grows alike, and DynamoDB lets you lower them only some times a day.
     lock: table/${params.table}
     steps:

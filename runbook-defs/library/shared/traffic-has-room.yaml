@@ -8,4 +8,4 @@ steps:
   - { id: heir, action: kubernetes.get, with: { kind: Deployment, name: "${params.deployment}", namespace: "${params.namespace}" } }
   - id: enough
     assert: steps.heir.availableReplicas >= params.pods
-    message: ${params.deployment} has ${steps.heir.availableReplicas} of ${params.pods} pods. An autoscaler or GitOps may have scaled it down.
+    message: ${params.deployment} has ${steps.heir.availableReplicas} of ${counted(params.pods, "pod")}. An autoscaler or GitOps may have scaled it down.

@@ -36,4 +36,4 @@ steps:
     with: { namespace: "${params.namespace}", selector: "${params.selector}" }
   - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s } }
   - id: cleared
-    finish: { outcome: done, message: "${steps.prune.count} ended pods are deleted, and ${params.workload} is healthy." }
+    finish: { outcome: done, message: "${counted(steps.prune.count, 'ended pod is', 'ended pods are')} deleted, and ${params.workload} is healthy." }

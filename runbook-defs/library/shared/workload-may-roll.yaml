@@ -18,5 +18,5 @@ steps:
   - id: enough                            # Kubernetes applies disruption budgets to evictions, not to rollouts
     assert: params.downtime || steps.current.kept >= min([steps.current.available, steps.current.needed])
     message: >-
-      A rollout would leave ${steps.current.kept} available pods, and ${steps.current.needed} are needed.
+      A rollout would leave ${counted(steps.current.kept, "available pod")}, and ${counted(steps.current.needed, "is", "are")} needed.
       Scale up and retry, or start anew with downtime=true where the runbook has it.

@@ -27,12 +27,12 @@ steps:
     finish:
       outcome: done
       message: >-
-        No zonal shift is active. It would move the traffic of ${params.resource} out of ${params.zone} for ${params.hours} hours.
+        No zonal shift is active. It would move the traffic of ${params.resource} out of ${params.zone} for ${counted(params.hours, "hour")}.
         Look at whether the other zones can carry all of it, and at what runs only in that zone.
   - id: shift
     title: Move traffic out of ${params.zone}
     gate: >-
-      Move the traffic of ${params.resource} out of ${params.zone} for ${params.hours} hours? The other zones must carry
+      Move the traffic of ${params.resource} out of ${params.zone} for ${counted(params.hours, "hour")}? The other zones must carry
       all of it, and what runs only in that zone becomes unreachable. Tasuki has checked neither.
     lock: zones/${params.resource}
     action: aws.call

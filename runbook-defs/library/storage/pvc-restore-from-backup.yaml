@@ -79,7 +79,7 @@ decide:
       outcome: done
       message: >-
         ${params.snapshot} is ready; it was taken at ${steps.source.at} of ${listed(steps.source.of, "an unknown volume")}. It would
-        stop all ${steps.app.desired} pods of ${params.workload}, and restore ${params.claim}. Look at whether it is from
+        stop the ${counted(steps.app.desired, "pod")} of ${params.workload}, and restore ${params.claim}. Look at whether it is from
         before the damage.
   - id: unmanaged
     assert: params.paused || !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])

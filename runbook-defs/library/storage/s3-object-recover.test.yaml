@@ -11,7 +11,7 @@ given:
 cases:
   - name: diagnose counts only what happened since
     mode: diagnose
-    expect: { outcome: done, ran: [], message: 1 objects in s3://orders/2026/ were deleted and 0 written. A lifecycle rule }
+    expect: { outcome: done, ran: [], message: 1 object was deleted in s3://orders/2026/ and 0 written. A lifecycle rule }
   - name: the objects come back
     answers: { lifecycle: { error: not-found } }
     people: [ { at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true } ]

@@ -66,7 +66,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        Since ${params.time}, ${steps.listing.deleted} objects in s3://${params.bucket}/${params.prefix} were deleted and
+        Since ${params.time}, ${counted(steps.listing.deleted, "object was", "objects were")} deleted in s3://${params.bucket}/${params.prefix} and
         ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000 versions alone" : ""}.
         ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days."
         : "No lifecycle rule deletes old versions."} It would bring the versions of that time back. Look at who did
@@ -79,8 +79,7 @@ act:
   - id: restore                           # an undo puts the overwritten versions on top again, on a person's order
     title: Bring the versions of ${params.time} back
     gate: >-
-      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Since then at least ${steps.listing.deleted} objects
-      were deleted and ${steps.listing.written} written. Good writes are covered too, and stay as old versions.
+      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Since then at least ${counted(steps.listing.deleted, "object was", "objects were")} deleted and ${steps.listing.written} written. Good writes are covered too, and stay as old versions.
       Agree only if whatever did the damage has been stopped.
     action: aws.s3.restore-versions
     with: { bucket: "${params.bucket}", prefix: "${params.prefix}", time: "${params.time}", atMost: "${params.atMost}",
@@ -91,11 +90,11 @@ verify:
   - assert: steps.restore.ok
     on-failure: hold
     message: >-
-      ${steps.restore.done} objects are back, and ${steps.restore.failed} are not:
+      ${counted(steps.restore.done, "object is back", "objects are back")}, and ${counted(steps.restore.failed, "is", "are")} not:
       ${steps.restore.failures.map(key, key + " (" + steps.restore.failures[key] + ")").join(", ")}.
       InvalidObjectState means archived: fetch that version from its archive, and retry.
   - finish:
       outcome: done
       message: >-
-        ${steps.restore.done} objects are as they were at ${params.time}. ${steps.restore.newer} newer ones stay: look at
+        ${counted(steps.restore.done, "object is as it was", "objects are as they were")} at ${params.time}. ${counted(steps.restore.newer, "newer one stays", "newer ones stay")}: look at
         them, and clear caches such as CloudFront.

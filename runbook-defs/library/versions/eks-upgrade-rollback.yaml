@@ -52,7 +52,7 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${target.name} can go back to ${params.version} for ${168 - steps.it.hours} more hours. It would take back the node groups
+        ${target.name} can go back to ${params.version} for ${counted(168 - steps.it.hours, "more hour")}. It would take back the node groups
         (${listed(steps.audit.groups, "none")}), the add-ons (${listed(vars.addons, "none")}) and the control plane. Look at the
         obstacles (${listed(vars.obstacles, "none")}), at the checks of EKS that fail (${listed(steps.it.errors, "none")}), and at the
         groups that you must take back yourself (${listed(steps.audit.groupsByHand, "none")}).
@@ -68,7 +68,7 @@ act:
         steps:
           - id: nodesBack
             title: Replace the nodes of ${group}
-            gate: Drain and replace all nodes of ${group} with ${params.version}? ${168 - steps.it.hours} hours were left at the start.
+            gate: Drain and replace all nodes of ${group} with ${params.version}? ${counted(168 - steps.it.hours, "hour was", "hours were")} left at the start.
             action: aws.eks.update-nodegroup
             with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${params.version}" }
             undo: { none: Use eks-upgrade to go forward again. }
@@ -89,7 +89,7 @@ act:
         keep: { newer: 'size(result.items.filter(n, n.kubeletMinor > int(params.version.split(".")[1])))' }
       - id: nodesFirst
         assert: steps.kubelets.newer == 0
-        message: ${steps.kubelets.newer} nodes are newer than ${params.version}. Replace them, then retry.
+        message: ${counted(steps.kubelets.newer, "node is", "nodes are")} newer than ${params.version}. Replace them, then retry.
         on-failure: hold
       - id: controlPlane
         title: Take the control plane back

@@ -48,14 +48,14 @@ decide:
       outcome: done
       message: >-
         ${params.from} has the weight ${steps.dns.from}, and ${params.to} ${steps.dns.to}. ${target.name} has ${steps.here.available} of the
-        ${params.pods} pods needed. It would scale up and move the weight; clients follow within ${steps.dns.ttl} seconds of each step.
+        ${counted(params.pods, "pod")} needed. It would scale up and move the weight; clients follow within ${counted(steps.dns.ttl, "second")} of each step.
         Look at whether the database can be written from here, and whether this is the right release: ${steps.here.images.join(", ")}.
 
 act:
   - id: grow
     title: Scale the Deployment up
     when: steps.here.replicas < params.pods
-    gate: Scale ${params.deployment} in ${target.name} from ${steps.here.replicas} to ${params.pods} pods?
+    gate: Scale ${params.deployment} in ${target.name} from ${steps.here.replicas} to ${counted(params.pods, "pod")}?
     action: kubernetes.scale
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}",
             from: "${steps.here.replicas}", replicas: "${params.pods}" }

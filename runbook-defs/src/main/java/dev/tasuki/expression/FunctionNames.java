@@ -9,6 +9,7 @@ public final class FunctionNames {
           "bool",
           "chunks",
           "compact",
+          "counted",
           "distinct",
           "double",
           "duration",

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code listed(names, "none")}, {@link
- * CompactFunction}, and those of {@link ListFunctions}.
+ * CountedFunction}, {@link CompactFunction}, and those of {@link ListFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -47,6 +47,7 @@ final class HouseFunctions {
     TypeParamType item = TypeParamType.create("T");
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.add(CompactFunction.declaration());
+    all.add(CountedFunction.declaration());
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
             "json",
@@ -80,6 +81,7 @@ final class HouseFunctions {
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(CompactFunction.bindings());
+    bindings.addAll(CountedFunction.bindings());
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "json", CelFunctionBinding.from("json_string", String.class, HouseFunctions::json)));

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 /**
  * Whether an expression is another one in other words. It may differ in quoted text that can only
  * end up in the result, and in reading {@code .ja} where the original reads {@code .en}. So it
- * decides as the original does, and has the types that were checked there.
+ * decides as the original does, and has the types that were checked there. A language without
+ * plurals may show the bare number of a {@code counted}.
  */
 public final class TranslatedExpression {
   /** Functions that pass the text of their arguments on, and decide nothing by its words. */
@@ -28,10 +29,21 @@ public final class TranslatedExpression {
   /** False also if one of them cannot be parsed. */
   public static boolean fits(String original, String translated, String language) {
     try {
-      return new TranslatedExpression(language).same(tree(original), tree(translated), true);
+      TranslatedExpression comparison = new TranslatedExpression(language);
+      CelExpr written = tree(original);
+      CelExpr other = tree(translated);
+      return comparison.same(written, other, true)
+          || (isCounted(written)
+              && comparison.same(written.call().args().getFirst(), other, false));
     } catch (CelValidationException unparsed) {
       return false;
     }
+  }
+
+  private static boolean isCounted(CelExpr tree) {
+    return tree.getKind() == CelExpr.ExprKind.Kind.CALL
+        && tree.call().function().equals(CountedFunction.NAME)
+        && !tree.call().args().isEmpty();
   }
 
   private static CelExpr tree(String text) throws CelValidationException {
@@ -65,7 +77,7 @@ public final class TranslatedExpression {
   private boolean sameCall(CelExpr.CelCall a, CelExpr.CelCall b, boolean shown) {
     IntPredicate passedOn =
         switch (a.function()) {
-          case "_?_:_" -> index -> index > 0;
+          case "_?_:_", CountedFunction.NAME -> index -> index > 0;
           case "_[_]", "_[?_]" -> index -> index == 0;
           default -> _ -> PASSING.contains(a.function());
         };

@@ -19,11 +19,15 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The page of one shipped runbook in {@code docs/runbooks}. */
 final class RunbookPage {
+  private static final Pattern COUNTED =
+      Pattern.compile("counted\\((.+?), [\"']([\\w ]+)[\"'](?:, [\"']([\\w ]+)[\"'])?\\)");
   static final String GENERATED =
       "<!-- Written by RunbookPagesTest with -Dtasuki.write-docs=true. -->\n";
 
@@ -112,18 +116,25 @@ final class RunbookPage {
         .map(
             part ->
                 switch (part) {
-                  case TemplateText.Code code ->
-                      code.text().matches("[\\w.]+")
-                          ? code.text()
-                              .replaceFirst("(\\.inWords|InWords)?\\.en$", "")
-                              .replaceFirst("(?<!^params|^vars)\\.name$", "")
-                              .replaceFirst(".*\\.", "")
-                              .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
-                              .toUpperCase(Locale.ROOT)
-                          : "…";
+                  case TemplateText.Code code -> shown(code.text());
                   case TemplateText.Literal plain -> plain.text();
                 })
         .collect(Collectors.joining());
+  }
+
+  private static String shown(String code) {
+    Matcher counted = COUNTED.matcher(code);
+    if (counted.matches()) {
+      String several = counted.group(3) == null ? counted.group(2) + "s" : counted.group(3);
+      return shown(counted.group(1)) + " " + several;
+    }
+    return code.matches("[\\w.]+")
+        ? code.replaceFirst("(\\.inWords|InWords)?\\.en$", "")
+            .replaceFirst("(?<!^params|^vars)\\.name$", "")
+            .replaceFirst(".*\\.", "")
+            .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+            .toUpperCase(Locale.ROOT)
+        : "…";
   }
 
   static boolean changes(PlannedStep step) {

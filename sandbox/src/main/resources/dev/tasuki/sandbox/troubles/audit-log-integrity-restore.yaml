@@ -23,7 +23,7 @@ alert:
     reason: DeleteObject
     bucket: { name: trail-$ROUND }
     object: { key: AWSLogs/123456789012/CloudTrail/ap-northeast-1/2026/01/04/1.json.gz }
-finding: [1 of 1 logs]
+finding: [1 of 1 log and]
 forms: { validated: { valid: true, proof: AUDIT-1 } }
 kill-at: s3:CopyObject
 mended: [vars.logs.KeyCount == 1]

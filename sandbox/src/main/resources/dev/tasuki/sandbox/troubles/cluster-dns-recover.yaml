@@ -21,7 +21,7 @@ arrange:
 metrics:
   - { series: 'coredns_dns_responses_total{rcode="NOERROR",round="$ROUND"}', per-second: "900" }
 alert: { name: CoreDNSLatencyHigh, labels: { round: "$ROUND" } }
-finding: [1 of 1 pods of CoreDNS, scale it to 2]
+finding: [1 of 1 pod of CoreDNS, scale it to 2]
 params: { steady: 5s }
 mended: [vars.dns.status.readyReplicas == 2]
 undo:

@@ -41,7 +41,7 @@ arrange:
             volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
   - await: vars.db.status.readyReplicas == 1
 params: { namespace: restore-$ROUND, claim: data, workload: Deployment/db, snapshot: nightly }
-finding: [nightly is ready, stop all 1 pods]
+finding: [nightly is ready, stop the 1 pod]
 kill-at: delete persistentvolumeclaims
 mended:
   - vars.claim.spec.dataSource.name == "nightly" && vars.db.status.readyReplicas == 1

@@ -16,7 +16,7 @@ arrange:
   - await: now > timestamp(vars.good) + duration("2s")    # S3 keeps times to the second
   - { operation: "s3:DeleteObject", with: { Bucket: orders-$ROUND, Key: 1.csv } }
   - { operation: "s3:PutObject", with: { Bucket: orders-$ROUND, Key: 2.csv, Body: eA== } }
-finding: [were deleted and 1 written]
+finding: [1 object was deleted, and 1 written]
 params: { bucket: orders-$ROUND, wholeBucket: true, time: "${vars.good}" }
 kill-at: s3:CopyObject
 mended: ["vars.objects.Contents.map(o, o.Size) == [4, 4]"]
