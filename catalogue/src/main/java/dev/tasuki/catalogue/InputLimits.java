@@ -1,8 +1,8 @@
 package dev.tasuki.catalogue;
 
-import com.google.re2j.Pattern;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.type.ValueType;
+import dev.tasuki.type.WholeMatch;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class InputLimits {
             "the input \"%s\" is \"%s\", expected one of: %s"
                 .formatted(input.name(), shown.apply(text), String.join(", ", input.words())));
       }
-      if (input.pattern().filter(pattern -> !Pattern.matches(pattern, text)).isPresent()) {
+      if (input.pattern().filter(pattern -> !WholeMatch.fits(pattern, text)).isPresent()) {
         return broken(
             LimitKind.PATTERN,
             "the input \"%s\" is \"%s\", which does not match %s"

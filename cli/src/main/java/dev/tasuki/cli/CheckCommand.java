@@ -5,6 +5,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.library.Library;
+import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
@@ -17,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +52,7 @@ final class CheckCommand extends TerminalCommand {
 
   private final SortedMap<String, SourceText> sources = new TreeMap<>();
   private final List<Problem> problems = new ArrayList<>();
-  private final List<SourceText> runbooks = new ArrayList<>();
+  private final List<SourceText> files = new ArrayList<>();
 
   @Override
   ExitCode execute() throws IOException {
@@ -63,7 +66,7 @@ final class CheckCommand extends TerminalCommand {
     Optional<TasukiConfiguration> around = around();
     problems.addAll(
         Library.check(
-            runbooks,
+            files,
             around.map(TasukiConfiguration::runbooks).orElse(List.of()),
             StandardCatalogue.get(),
             around));
@@ -74,15 +77,13 @@ final class CheckCommand extends TerminalCommand {
 
   private void check(Path path) throws IOException {
     if (Files.isDirectory(path)) {
-      for (Path file : runbooksIn(path)) {
-        runbook(file);
-      }
+      folder(path);
     } else if (!Files.exists(path)) {
       throw new CliException(ExitCode.NO, text("check.none", path));
     } else if (path.endsWith(CONFIGURATION)) {
       configuration(path);
     } else {
-      runbook(path);
+      file(path, _ -> true);
     }
   }
 
@@ -104,28 +105,23 @@ final class CheckCommand extends TerminalCommand {
                                 .ifPresent(problems::add)));
   }
 
-  private void runbook(Path file) {
+  private void file(Path file, Predicate<SourceText> wanted) {
     Problems unreadable = new Problems();
-    Optional<SourceText> source = SourceText.read(file, unreadable);
+    Optional<SourceText> source = SourceText.read(file, unreadable).filter(wanted);
     problems.addAll(unreadable.sorted());
     if (source.isPresent()) {
       sources.put(source.get().file(), source.get());
-      runbooks.add(source.get());
+      files.add(source.get());
     }
   }
 
   /** A file's first key says what it is. */
-  private static List<Path> runbooksIn(Path folder) throws IOException {
-    List<Path> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Library::isYaml).sorted().toList()) {
-        Optional<SourceText> source = SourceText.read(file, new Problems());
-        if (source.isEmpty() || Library.isOfTheLanguage(source.get())) {
-          found.add(file);
-        }
+  private void folder(Path folder) throws IOException {
+    try (Stream<Path> found = Files.walk(folder)) {
+      for (Path file : found.filter(Library::isYaml).sorted().toList()) {
+        file(file, Library::isOfTheLanguage);
       }
     }
-    return found;
   }
 
   /**
@@ -155,10 +151,25 @@ final class CheckCommand extends TerminalCommand {
       counts.add(text("check.warnings", problems.size() - errors));
     }
     if (counts.isEmpty()) {
-      return runbooks.isEmpty() && config != null
+      return files.isEmpty() && config != null
           ? text("check.configuration", config) + "\n"
-          : text("check.good", runbooks.size()) + "\n";
+          : good() + "\n";
     }
     return shown + "\n" + String.join(", ", counts) + "\n";
+  }
+
+  /** How many files of each kind were checked. */
+  private String good() {
+    SortedMap<FileKind, Integer> counts = new TreeMap<>();
+    files.forEach(
+        file -> counts.merge(Library.kind(file).orElse(FileKind.RUNBOOK), 1, Integer::sum));
+    if (counts.isEmpty()) {
+      return text("check.nothing");
+    }
+    List<String> parts = new ArrayList<>();
+    counts.forEach((kind, count) -> parts.add(text("check.kind." + kind.word(), count)));
+    return text(
+        "check.good",
+        String.join(terminal().language().equals(Locale.JAPANESE) ? "、" : ", ", parts));
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.installation.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,18 @@ class LocalCommandsTest {
     CommandRun near = CommandRun.of(Map.of(), "runbooks", "replacing", "broken", "nodes");
     assertThat(near.code).isEqualTo(1);
     assertThat(near.out).contains("node-replace", "its name or title has replacing, nodes");
+  }
+
+  @Test
+  void aCheckSaysHowManyFilesOfEachKindItHasRead() throws IOException {
+    for (String id : List.of("a", "b")) {
+      Files.writeString(
+          folder.resolve(id + ".yaml"), "block: " + id + "\ntitle: Wait\nsteps: [{ wait: 1s }]\n");
+    }
+    Files.writeString(folder.resolve("a.ja.yaml"), "texts: ja\ntitle: 待機\n");
+
+    assertThat(CommandRun.of(Map.of(), "check", folder.toString()).out)
+        .isEqualTo("2 blocks, 1 translation, no problems\n");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.tasuki.link.Linked;
 import dev.tasuki.link.Linker;
 import dev.tasuki.link.Roles;
 import dev.tasuki.link.Translations;
+import dev.tasuki.parse.EachFile;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.FileParser;
 import dev.tasuki.parse.ParsedFile;
@@ -107,10 +108,9 @@ public final class FilesChecker {
             .map(body -> body.definition().id())
             .collect(Collectors.toSet());
     List<Judged> judged =
-        read.parallelStream()
-            .filter(file -> file.body().isPresent())
-            .map(file -> judge(file, own, linker, catalogue, configuration))
-            .toList();
+        EachFile.map(
+            read.stream().filter(file -> file.body().isPresent()).toList(),
+            file -> judge(file, own, linker, catalogue, configuration));
     Set<String> seenAlone = new HashSet<>();
     judged.stream()
         .filter(file -> file.linked().kind() != FileKind.RUNBOOK)
@@ -162,15 +162,13 @@ public final class FilesChecker {
       int layer = i;
       Set<String> hidden = hiddenBy(all, layers.get(i));
       all.addAll(
-          layers.get(i).parallelStream()
-              .filter(text -> !hidden.contains(text.file()))
-              .map(
-                  text -> {
-                    Problems problems = new Problems();
-                    Optional<ParsedFile> parsed = FileParser.parse(text, problems);
-                    return new Read(text, layer, parsed, problems.sorted());
-                  })
-              .toList());
+          EachFile.map(
+              layers.get(i).stream().filter(text -> !hidden.contains(text.file())).toList(),
+              text -> {
+                Problems problems = new Problems();
+                Optional<ParsedFile> parsed = FileParser.parse(text, problems);
+                return new Read(text, layer, parsed, problems.sorted());
+              }));
     }
     return all;
   }

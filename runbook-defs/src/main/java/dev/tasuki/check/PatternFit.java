@@ -1,11 +1,11 @@
 package dev.tasuki.check;
 
-import com.google.re2j.Pattern;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.type.VisibleText;
+import dev.tasuki.type.WholeMatch;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +84,7 @@ final class PatternFit {
         for (TemplateText.Part part : template.parts()) {
           whole.append(part instanceof TemplateText.Literal literal ? literal.text() : text);
         }
-        if (!Pattern.matches(pattern, whole)) {
+        if (!WholeMatch.fits(pattern, whole.toString())) {
           subject.warning(
               RunbookError.INPUT_INVALID,
               scalar.place(),

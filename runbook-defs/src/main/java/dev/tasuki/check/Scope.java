@@ -42,19 +42,17 @@ final class Scope {
     }
   }
 
-  private final StepScopes scopes;
   private final Optional<Reader> reader;
   private final Lookup lookup;
 
-  Scope(StepScopes scopes, Optional<Reader> reader, Lookup lookup) {
-    this.scopes = scopes;
+  Scope(Optional<Reader> reader, Lookup lookup) {
     this.reader = reader;
     this.lookup = lookup;
   }
 
   /** Expressions of this text, that stand here. */
   TypedExpressions over(String expression) {
-    return scopes.compiled(lookup.variables(References.of(expression)));
+    return new TypedExpressions(lookup.variables(References.of(expression)));
   }
 
   /** The type of an expression that stands here; anything where it is wrong. */

@@ -4,7 +4,6 @@ import dev.tasuki.check.Scope.Reader;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.Reference;
-import dev.tasuki.expression.TypedExpressions;
 import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
 import dev.tasuki.outline.StepVisibility;
@@ -13,7 +12,6 @@ import dev.tasuki.type.ValueType;
 import dev.tasuki.type.ValueType.Field;
 import dev.tasuki.type.ValueType.Structure;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +48,6 @@ final class StepScopes {
 
   private final TypedDefinition program;
   private final Outputs outputs;
-  private final Map<SortedMap<String, ValueType>, TypedExpressions> compiled = new HashMap<>();
 
   StepScopes(TypedDefinition program) {
     this.program = program;
@@ -61,15 +58,11 @@ final class StepScopes {
     return outputs;
   }
 
-  TypedExpressions compiled(SortedMap<String, ValueType> variables) {
-    return compiled.computeIfAbsent(variables, TypedExpressions::new);
-  }
-
   /** A trigger sees nothing but the alert. */
   Scope ofTrigger() {
     SortedMap<String, ValueType> variables = new TreeMap<>();
     variables.put("alert", new ValueType.Dyn());
-    return new Scope(this, Optional.empty(), references -> variables);
+    return new Scope(Optional.empty(), references -> variables);
   }
 
   /** What a step's own keys see; not {@code with}. */
@@ -83,20 +76,19 @@ final class StepScopes {
   }
 
   private Scope timed(Reader reader) {
-    return new Scope(this, Optional.of(reader), references -> timed(reader, references));
+    return new Scope(Optional.of(reader), references -> timed(reader, references));
   }
 
   /** Inputs see no clock: a repeated step has the same ones. */
   Scope ofInputs(PlacedStep placed) {
     Reader reader = new Reader(placed, false);
-    return new Scope(this, Optional.of(reader), references -> variables(reader, references));
+    return new Scope(Optional.of(reader), references -> variables(reader, references));
   }
 
   /** {@code keep}, {@code until}, {@code give-up} and {@code happened} also see the answer. */
   Scope ofResult(PlacedStep placed, ValueType result) {
     Reader reader = new Reader(placed, false);
     return new Scope(
-        this,
         Optional.of(reader),
         references -> {
           SortedMap<String, ValueType> variables = timed(reader, references);

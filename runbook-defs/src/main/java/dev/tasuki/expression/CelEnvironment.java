@@ -11,8 +11,6 @@ import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
 import java.util.Collections;
 import java.util.SortedSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 
 /** The one dialect of CEL: standard macros, optionals, strings; bounded in size and in work. */
 final class CelEnvironment {
@@ -30,8 +28,6 @@ final class CelEnvironment {
           .maxRegexProgramSize(1_000)
           .build();
 
-  private static final int MOST_PARSED = 1_000;
-  private static final int LONGEST_KEPT = 500;
   static final CelParser PARSER =
       CelParserFactory.standardCelParserBuilder()
           .setOptions(OPTIONS)
@@ -40,22 +36,13 @@ final class CelEnvironment {
           .build();
 
   /** How an expression is written does not depend on what it sees. */
-  private static final ConcurrentMap<String, ParsedExpression> PARSED = new ConcurrentHashMap<>();
+  private static final ExpressionCache<String, ParsedExpression> PARSED =
+      new ExpressionCache<>(100_000);
 
   private CelEnvironment() {}
 
   static ParsedExpression parse(String text) {
-    ParsedExpression known = PARSED.get(text);
-    if (known == null) {
-      known = parsed(PARSER.parse(text));
-      if (PARSED.size() >= MOST_PARSED) {
-        PARSED.clear();
-      }
-      if (text.length() <= LONGEST_KEPT) {
-        PARSED.put(text, known);
-      }
-    }
-    return known;
+    return PARSED.get(text, text, _ -> parsed(PARSER.parse(text)));
   }
 
   private static ParsedExpression parsed(CelValidationResult result) {

@@ -13,6 +13,7 @@ import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.extensions.CelExtensions;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
  * as the check itself.
  */
 final class Checkers {
-  private static final int MOST_CHECKERS = 500;
+  private static final int MOST_CHECKERS = 1_500;
 
   private static final List<CelFunctionDecl> ADDED =
       Stream.of(
@@ -46,6 +48,13 @@ final class Checkers {
 
   private static final List<CelVarDecl> ADDED_TYPES =
       List.copyOf(CelExtensions.optional().variables());
+
+  private static final Map<String, List<CelFunctionDecl>> ADDED_BY_KEY =
+      ADDED.stream().collect(Collectors.groupingBy(function -> key(function.name())));
+
+  private static final Map<String, List<StandardFunction>> STANDARD_BY_KEY =
+      Arrays.stream(StandardFunction.values())
+          .collect(Collectors.groupingBy(function -> key(function.functionName())));
 
   private static final Set<String> FUNCTIONS = functions();
   private static final Set<String> TYPES = types();
@@ -67,11 +76,8 @@ final class Checkers {
       SortedSet<String> functions, SortedSet<String> types, SortedMap<String, CelType> variables) {}
 
   private static Set<String> functions() {
-    Set<String> keys = new HashSet<>();
-    ADDED.forEach(function -> keys.add(key(function.name())));
-    for (StandardFunction function : StandardFunction.values()) {
-      keys.add(key(function.functionName()));
-    }
+    Set<String> keys = new HashSet<>(ADDED_BY_KEY.keySet());
+    keys.addAll(STANDARD_BY_KEY.keySet());
     return keys;
   }
 
@@ -122,9 +128,9 @@ final class Checkers {
     ADDED_TYPES.stream()
         .filter(type -> key.types().contains(type.name()))
         .forEach(builder::addVarDeclarations);
-    ADDED.stream()
-        .filter(function -> key.functions().contains(key(function.name())))
-        .forEach(builder::addFunctionDeclarations);
+    for (String function : key.functions()) {
+      builder.addFunctionDeclarations(ADDED_BY_KEY.getOrDefault(function, List.of()));
+    }
     key.variables()
         .forEach(
             (name, type) -> builder.addVarDeclarations(CelVarDecl.newVarDeclaration(name, type)));
@@ -132,11 +138,12 @@ final class Checkers {
   }
 
   private static CelStandardDeclarations standard(Key key) {
+    Set<StandardFunction> unnamed = EnumSet.allOf(StandardFunction.class);
+    for (String function : key.functions()) {
+      STANDARD_BY_KEY.getOrDefault(function, List.of()).forEach(unnamed::remove);
+    }
     return CelStandardDeclarations.newBuilder()
-        .excludeFunctions(
-            Arrays.stream(StandardFunction.values())
-                .filter(function -> !key.functions().contains(key(function.functionName())))
-                .toList())
+        .excludeFunctions(unnamed)
         .excludeIdentifiers(
             Arrays.stream(StandardIdentifier.values())
                 .filter(identifier -> !key.types().contains(identifier.identDecl().name()))

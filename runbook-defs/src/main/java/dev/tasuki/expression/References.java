@@ -1,31 +1,27 @@
 package dev.tasuki.expression;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 
 /** Which variables expressions and templates name, by their syntax tree. Thread-safe. */
 public final class References {
-  private static final int MOST_KNOWN = 2_000;
-  private static final ConcurrentMap<String, SortedSet<Reference>> KNOWN =
-      new ConcurrentHashMap<>();
+  private static final ExpressionCache<String, SortedSet<Reference>> KNOWN =
+      new ExpressionCache<>(400_000);
 
   private References() {}
 
   /** Of one expression; none if it cannot be parsed. */
   public static SortedSet<Reference> of(String expression) {
-    SortedSet<Reference> known = KNOWN.get(expression);
-    if (known == null) {
-      known = CelEnvironment.parse(expression).references();
-      if (KNOWN.size() >= MOST_KNOWN) {
-        KNOWN.clear();
-      }
-      KNOWN.put(expression, known);
-    }
-    return known;
+    return KNOWN.get(expression, expression, References::read);
+  }
+
+  private static SortedSet<Reference> read(String expression) {
+    return FieldPath.of(expression)
+        .map(path -> Collections.unmodifiableSortedSet(new TreeSet<>(List.of(path.reference()))))
+        .orElseGet(() -> CelEnvironment.parse(expression).references());
   }
 
   /** Of all templates in a JSON tree. */

@@ -34,6 +34,10 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
    * dollar signs before the brace are a literal one.
    */
   public static TemplateText parse(String text) {
+    if (!text.contains("${")) {
+      return new TemplateText(
+          text.isEmpty() ? List.of() : List.of(new Literal(text)), Optional.empty());
+    }
     List<Part> parts = new ArrayList<>();
     StringBuilder literal = new StringBuilder();
     int at = 0;
@@ -57,8 +61,10 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
         parts.add(new Code(code, at + 2));
         at = end + 1;
       } else {
-        literal.append(text.charAt(at));
-        at++;
+        int dollar = text.indexOf('$', at + 1);
+        int end = dollar < 0 ? text.length() : dollar;
+        literal.append(text, at, end);
+        at = end;
       }
     }
     if (!literal.isEmpty()) {

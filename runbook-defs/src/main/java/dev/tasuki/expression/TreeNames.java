@@ -58,9 +58,14 @@ final class TreeNames {
   }
 
   private void name(String written) {
+    names.add(first(written));
+  }
+
+  /** A name up to its first dot, without the dot that may stand before it. */
+  static String first(String written) {
     String name = written.startsWith(".") ? written.substring(1) : written;
     int dot = name.indexOf('.');
-    names.add(dot < 0 ? name : name.substring(0, dot));
+    return dot < 0 ? name : name.substring(0, dot);
   }
 
   private void inside(CelExpr expression) {

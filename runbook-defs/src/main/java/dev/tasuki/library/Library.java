@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.check.FilesChecker;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.parse.EachFile;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.Place;
@@ -178,9 +179,11 @@ public final class Library {
     checked.problems().stream()
         .filter(problem -> names.contains(problem.place().file()))
         .forEach(problems::add);
-    files.stream()
-        .filter(file -> file.file().endsWith(TEST))
-        .flatMap(file -> problemsOfTest(file, tested(checked.runbooks())).stream())
+    EachFile.map(
+            files.stream().filter(file -> file.file().endsWith(TEST)).toList(),
+            file -> problemsOfTest(file, tested(checked.runbooks())))
+        .stream()
+        .flatMap(List::stream)
         .filter(problem -> !checked.problems().contains(problem))
         .forEach(problems::add);
     return problems.sorted();
@@ -260,6 +263,11 @@ public final class Library {
 
   /** Whether its first key says that it is a runbook, or another file of the language. */
   public static boolean isOfTheLanguage(SourceText source) {
+    return kind(source).isPresent();
+  }
+
+  /** What its first key says that it is; empty if it is no file of the language. */
+  public static Optional<FileKind> kind(SourceText source) {
     String first =
         source
             .content()
@@ -267,7 +275,9 @@ public final class Library {
             .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.startsWith("---"))
             .findFirst()
             .orElse("");
-    return Arrays.stream(FileKind.values()).anyMatch(kind -> first.startsWith(kind.word() + ":"));
+    return Arrays.stream(FileKind.values())
+        .filter(kind -> first.startsWith(kind.word() + ":"))
+        .findFirst();
   }
 
   /** Whether a file of this name is one that Tasuki ships. */

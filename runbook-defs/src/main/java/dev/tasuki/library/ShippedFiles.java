@@ -1,16 +1,17 @@
 package dev.tasuki.library;
 
 import dev.tasuki.message.ResourceText;
+import dev.tasuki.parse.EachFile;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.SourceText;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,6 +28,8 @@ public final class ShippedFiles {
           .distinct()
           .map(Listed::of)
           .toList();
+  private static final int SHORTEST_ID =
+      INDEX.stream().mapToInt(file -> file.id().length()).min().orElseThrow();
 
   private ShippedFiles() {}
 
@@ -107,19 +110,39 @@ public final class ShippedFiles {
    * stands in a text, so that nothing has to be parsed to find them.
    */
   static List<SourceText> needed(Collection<String> ids, List<SourceText> own) {
-    Deque<String> texts = new ArrayDeque<>(ids);
+    List<String> texts = new ArrayList<>(ids);
     own.forEach(file -> texts.add(file.file() + "\n" + file.content()));
     List<Listed> left = new ArrayList<>(INDEX.stream().filter(file -> !file.test()).toList());
     List<SourceText> needed = new ArrayList<>();
-    while (!texts.isEmpty()) {
-      String text = texts.removeFirst();
-      List<Listed> named = left.stream().filter(file -> text.contains(file.id())).toList();
-      left.removeAll(named);
-      for (Listed file : named) {
-        needed.add(file.read());
-        texts.add(needed.getLast().content());
+    Set<String> seen = new HashSet<>();
+    while (!texts.isEmpty() && !left.isEmpty()) {
+      List<Listed> named = new ArrayList<>();
+      for (String text : texts) {
+        String words = newWords(text, seen);
+        left.removeIf(file -> words.contains(file.id()) && named.add(file));
+      }
+      texts.clear();
+      for (SourceText file : EachFile.map(named, Listed::read)) {
+        needed.add(file);
+        texts.add(file.content());
       }
     }
     return needed;
+  }
+
+  /** The parts of a text in which an id could stand, but for those that other texts had. */
+  private static String newWords(String text, Set<String> seen) {
+    StringBuilder words = new StringBuilder();
+    int begin = 0;
+    for (int at = 0; at <= text.length(); at++) {
+      char letter = at < text.length() ? text.charAt(at) : ' ';
+      if (!(letter >= 'a' && letter <= 'z') && !(letter >= '0' && letter <= '9') && letter != '-') {
+        if (at - begin >= SHORTEST_ID && seen.add(text.substring(begin, at))) {
+          words.append(text, begin, at).append(' ');
+        }
+        begin = at + 1;
+      }
+    }
+    return words.toString();
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.definition.GuardUse;
 import dev.tasuki.definition.Step;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.PlacedStep;
+import dev.tasuki.parse.EachFile;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.problem.NearestName;
@@ -52,16 +53,20 @@ public final class Linker {
   public static Linker of(
       List<List<ParsedRunbook>> layers, Catalogue catalogue, Roles roles, Problems problems) {
     Linker linker = new Linker(Directory.of(layers, problems), catalogue, roles);
-    layers.forEach(layer -> layer.forEach(linker::copyBlocks));
+    List<ParsedRunbook> files = layers.stream().flatMap(List::stream).toList();
+    List<Copied> copies = EachFile.map(files, linker::copyBlocks);
+    for (int i = 0; i < files.size(); i++) {
+      linker.copied.put(files.get(i), copies.get(i));
+    }
     return linker;
   }
 
-  private void copyBlocks(ParsedRunbook file) {
+  private Copied copyBlocks(ParsedRunbook file) {
     Problems problems = new Problems();
     BlockCopies copies = new BlockCopies(file, directory, catalogue, problems);
     ParsedRunbook parsed =
         RolesFilled.of(TypedInputs.of(copies.copy(), catalogue, directory), roles);
-    copied.put(file, new Copied(parsed, copies.blocks(), problems));
+    return new Copied(parsed, copies.blocks(), problems);
   }
 
   public Directory directory() {

@@ -3,6 +3,7 @@ package dev.tasuki.link;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.expression.TemplateText;
 import dev.tasuki.expression.TranslatedExpression;
+import dev.tasuki.parse.EachFile;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.parse.ParsedTexts;
 import dev.tasuki.problem.NearestName;
@@ -35,19 +36,34 @@ public final class Translations {
    */
   public static Translations of(List<ParsedTexts> files, Directory directory, Problems problems) {
     Translations all = new Translations();
-    for (ParsedTexts file : files) {
-      Optional<String> id = file.id();
-      if (id.isPresent()) {
-        Optional<ParsedRunbook> original =
-            directory.runnable(id.get()).or(() -> directory.guard(id.get()));
-        if (original.isPresent()) {
-          all.add(file, id.get(), original.get().definition(), problems);
-        } else {
-          problems.add(ofNobody(file, id.get(), directory));
-        }
-      }
+    for (Judged one : EachFile.map(files, file -> judged(file, directory))) {
+      problems.addAll(one.problems());
+      one.given()
+          .ifPresent(
+              given ->
+                  all.texts
+                      .computeIfAbsent(one.file().language().text(), language -> new TreeMap<>())
+                      .putIfAbsent(one.file().id().orElseThrow(), given));
     }
     return all;
+  }
+
+  /** {@code given}: those of its texts that may be used; absent if they are nobody's. */
+  private record Judged(
+      ParsedTexts file, Optional<SortedMap<String, String>> given, List<Problem> problems) {}
+
+  private static Judged judged(ParsedTexts file, Directory directory) {
+    if (file.id().isEmpty()) {
+      return new Judged(file, Optional.empty(), List.of());
+    }
+    String id = file.id().get();
+    Optional<ParsedRunbook> original = directory.runnable(id).or(() -> directory.guard(id));
+    if (original.isEmpty()) {
+      return new Judged(file, Optional.empty(), List.of(ofNobody(file, id, directory)));
+    }
+    Problems problems = new Problems();
+    SortedMap<String, String> given = given(file, id, original.get().definition(), problems);
+    return new Judged(file, Optional.of(given), problems.sorted());
   }
 
   private static Problem ofNobody(ParsedTexts file, String id, Directory directory) {
@@ -62,7 +78,8 @@ public final class Translations {
     return NearestName.hint(id, known, "ids").map(problem::withHint).orElse(problem);
   }
 
-  private void add(ParsedTexts file, String id, RunbookDefinition original, Problems problems) {
+  private static SortedMap<String, String> given(
+      ParsedTexts file, String id, RunbookDefinition original, Problems problems) {
     SortedMap<String, String> wanted = Translation.texts(original);
     NavigableMap<String, String> given = new TreeMap<>();
     for (Map.Entry<String, Scalar> entry : file.texts().entrySet()) {
@@ -84,9 +101,7 @@ public final class Translations {
       }
     }
     missing(file, wanted, problems);
-    texts
-        .computeIfAbsent(file.language().text(), language -> new TreeMap<>())
-        .putIfAbsent(id, given);
+    return given;
   }
 
   private static void missing(

@@ -1,6 +1,5 @@
 package dev.tasuki.parameter;
 
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.ParameterType;
@@ -8,6 +7,7 @@ import dev.tasuki.json.Json;
 import dev.tasuki.type.DurationText;
 import dev.tasuki.type.MomentText;
 import dev.tasuki.type.ValueType;
+import dev.tasuki.type.WholeMatch;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ public sealed interface ParameterReading {
           case Boolean value -> Optional.of(value.toString());
           default -> Optional.empty();
         };
-    if (text.isEmpty() || (!pattern.isEmpty() && !Pattern.matches(pattern, text.get()))) {
+    if (text.isEmpty() || (!pattern.isEmpty() && !WholeMatch.fits(pattern, text.get()))) {
       return new Bad(expected);
     }
     return new Good(text.get());
@@ -211,7 +211,7 @@ public sealed interface ParameterReading {
     }
     if (parameter.pattern().isPresent() && json instanceof String text) {
       try {
-        if (!Pattern.matches(parameter.pattern().get(), text)) {
+        if (!WholeMatch.fits(parameter.pattern().get(), text)) {
           return Optional.of("text that matches " + parameter.pattern().get());
         }
       } catch (PatternSyntaxException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.type.ValueType;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,60 @@ final class TypedExpressionsTest {
   @ValueSource(strings = {"steps.a.items", "steps.?a.orValue(1)", "steps['a']", "steps[?'a']"})
   void aFieldIsReadInEveryNotation(String expression) {
     assertThat(References.of(expression)).containsExactly(new Reference("steps", "a"));
+  }
+
+  private static SortedMap<String, ValueType> resultWith(ValueType name) {
+    ValueType pod =
+        new ValueType.Structure(
+            "Pod",
+            List.of(
+                new ValueType.Field("name", name),
+                new ValueType.Field("in", TEXT),
+                new ValueType.Field("as", new ValueType.Dyn()),
+                new ValueType.Field("token", new ValueType.Secret())));
+    return new TreeMap<>(
+        Map.of(
+            "result",
+            new ValueType.Structure(
+                "Answer",
+                List.of(
+                    new ValueType.Field("pod", pod),
+                    new ValueType.Field("pods", new ValueType.Listing(pod)),
+                    new ValueType.Field("old", new ValueType.Maybe(pod))))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "result.pod",
+        "result.pods",
+        "result.old",
+        "result.pod.name",
+        "result.pod.token",
+        "result.pod.in",
+        "result.pod.as",
+        "result.pod.as.any",
+        "result.old.name",
+        "result.pods.name",
+        "result.pod.token.x",
+        "result.none",
+        "params.pod"
+      })
+  void aPathOfFieldsIsJudgedAsCelJudgesIt(String path) {
+    SortedMap<String, ValueType> variables = resultWith(TEXT);
+
+    assertThat(new TypedExpressions(variables).check(path))
+        .isEqualTo(new DeclaredVariables(variables).check(path));
+    assertThat(References.of(path)).isEqualTo(CelEnvironment.parse(path).references());
+  }
+
+  @Test
+  void oneTextIsCheckedAnewWhereATypeDiffersDeepInside() {
+    String text = "result.pod.name + 1";
+
+    assertThat(new TypedExpressions(resultWith(new ValueType.Int())).check(text).complaints())
+        .isEmpty();
+    assertThat(new TypedExpressions(resultWith(TEXT)).check(text).complaints()).isNotEmpty();
   }
 
   @Test
