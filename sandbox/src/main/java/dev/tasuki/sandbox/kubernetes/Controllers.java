@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What happens by itself in a cluster, from the live state each time: terminating pods end,
@@ -147,17 +148,18 @@ final class Controllers {
   }
 
   private Optional<String> emptiestNode() {
+    Map<String, Long> pods =
+        store.all(Resource.PODS).stream()
+            .collect(
+                Collectors.groupingBy(
+                    pod -> pod.at("/spec/nodeName").asText(), Collectors.counting()));
     return store.all(Resource.NODES).stream()
         .filter(node -> Fields.condition(node, "Ready"))
         .filter(node -> !node.at("/spec/unschedulable").asBoolean(false))
         .map(Fields::name)
-        .min(Comparator.comparingLong(this::podsOn).thenComparing(Comparator.naturalOrder()));
-  }
-
-  private long podsOn(String node) {
-    return store.all(Resource.PODS).stream()
-        .filter(pod -> pod.at("/spec/nodeName").asText().equals(node))
-        .count();
+        .min(
+            Comparator.comparingLong((String node) -> pods.getOrDefault(node, 0L))
+                .thenComparing(Comparator.naturalOrder()));
   }
 
   private void ready() {
