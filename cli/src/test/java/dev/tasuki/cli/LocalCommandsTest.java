@@ -211,7 +211,9 @@ class LocalCommandsTest {
             action: aws.call
             with: { service: sts, operation: GetCallerIdentity }
         """);
-    Path config = Files.writeString(folder.resolve("tasuki.yml"), "runbooks: [ . ]\n");
+    Path config =
+        Files.writeString(
+            folder.resolve("tasuki.yml"), "runbooks: [ . ]\nshipped: [node-replace]\n");
     assertThat(CommandRun.of(Map.of(), "runbooks", "--config", config.toString()).out)
         .containsPattern("who-am-i .* account +read +@sre")
         .containsPattern("node-replace .* node +dangerous ");
@@ -306,6 +308,6 @@ class LocalCommandsTest {
   private Path withTheSixRunbooks() throws IOException {
     return Files.writeString(
         folder.resolve("tasuki.yml"),
-        "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\n" + PEOPLE);
+        "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\nshipped: []\n" + PEOPLE);
   }
 }

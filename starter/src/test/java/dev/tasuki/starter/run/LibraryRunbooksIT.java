@@ -102,6 +102,7 @@ class LibraryRunbooksIT {
     return configuration(
         """
         runbooks: { bundle: bundle.json }
+        shipped: [node-replace]
         clusters: { a: {} }
         keys: { reviewing: [ { id: reviewer-1, public: "%s" } ] }
         """
@@ -238,13 +239,15 @@ class LibraryRunbooksIT {
     Files.writeString(folder.resolve("mine.yaml"), runbook("mine", "Mine"));
     try (LibraryRunbooks runbooks =
         LibraryRunbooks.load(
-            configuration("runbooks: [.]\nclusters: { a: { environment: development } }\n"),
+            configuration(
+                "runbooks: [.]\nshipped: []\nclusters: { a: { environment: development } }\n"),
             NEVER)) {
       assertThat(runbooks.get("mine").bundle()).isEmpty();
       assertThat(warnings()).isEmpty();
     }
     try (LibraryRunbooks runbooks =
-        LibraryRunbooks.load(configuration("runbooks: [.]\nclusters: { a: {} }\n"), NEVER)) {
+        LibraryRunbooks.load(
+            configuration("runbooks: [.]\nshipped: []\nclusters: { a: {} }\n"), NEVER)) {
       assertThat(runbooks.find("mine")).isPresent();
       assertThat(warnings())
           .singleElement()

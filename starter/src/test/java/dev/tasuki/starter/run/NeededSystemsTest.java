@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.check.FilesChecker;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.library.Library;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,16 +29,18 @@ final class NeededSystemsTest {
   @TempDir Path folder;
 
   private void start(String step, Mode mode) throws IOException {
-    Path runbooks = Files.createDirectories(folder.resolve("runbooks"));
-    Files.writeString(
-        runbooks.resolve("care.yaml"),
-        "runbook: care\n" + HEAD + "steps: [ { id: one, " + step + " } ]");
-    Files.writeString(
-        runbooks.resolve("inner.yaml"),
-        "runbook: inner\n" + HEAD + "steps: [ { id: deep, action: alert.state } ]");
-    Library library = Library.load(List.of(runbooks), StandardCatalogue.get());
+    List<SourceText> files =
+        List.of(
+            new SourceText(
+                "care.yaml", "runbook: care\n" + HEAD + "steps: [ { id: one, " + step + " } ]"),
+            new SourceText(
+                "inner.yaml",
+                "runbook: inner\n" + HEAD + "steps: [ { id: deep, action: alert.state } ]"));
+    FilesChecker.Checked checked = FilesChecker.check(List.of(files), StandardCatalogue.get());
     PinnedRunbook runbook =
-        library.find("care").orElseThrow(() -> new AssertionError(library.problems())).pin();
+        Optional.ofNullable(checked.runbooks().get("care"))
+            .orElseThrow(() -> new AssertionError(checked.problems()))
+            .pin();
     Path file =
         Files.writeString(
             folder.resolve("tasuki.yml"),
