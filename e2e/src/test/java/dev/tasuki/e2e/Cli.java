@@ -58,6 +58,12 @@ record Cli(Sandbox sandbox, String person) {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("LC_ALL", "C.UTF-8");
+    // What it starts runs too seldom here to make up for writing an archive of its classes.
+    builder
+        .environment()
+        .put(
+            "JAVA_OPTS",
+            "-XX:-AutoCreateSharedArchive -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
     ProgramOutput output = ProgramOutput.of(builder);
     return new Said(output.code(), output.text());
   }

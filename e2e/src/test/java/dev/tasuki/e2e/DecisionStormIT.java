@@ -20,11 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A thousand decisions on one gate, from fifty threads at once. */
+/** Decisions on one gate, from fifty threads at once: 200, and 1,000 with {@code -Pkill-matrix}. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(900)
 final class DecisionStormIT {
   private static final int THREADS = 50;
+
+  /** Each kind of decision is sent so many times more than its share of 200. */
+  private static final int TIMES = Boolean.getBoolean("tasuki.kill-matrix") ? 5 : 1;
+
   private static final int EVENTS = 500;
   private static final long SEED = 20_261_128;
 
@@ -82,7 +86,7 @@ final class DecisionStormIT {
         all.add(post.get());
       }
     }
-    assertThat(all).hasSize(1000);
+    assertThat(all).hasSize(200 * TIMES);
     assertThat(all).filteredOn(told -> !told.right()).isEmpty();
     // The doubles of the click that counted hear again that it counted: it is the same decision.
     assertThat(all.stream().filter(Told::counted).map(Told::click).distinct()).hasSize(1);
@@ -95,20 +99,20 @@ final class DecisionStormIT {
   /** Most of what is wrong comes while the gate is open. */
   private static List<Sent> storm() {
     Random chance = new Random(SEED);
-    List<Sent> first = new ArrayList<>(of(200, Sent.STRANGER));
-    first.addAll(of(200, Sent.OTHER_REVISION));
-    first.addAll(of(200, Sent.OTHER_DIGEST));
+    List<Sent> first = new ArrayList<>(of(40, Sent.STRANGER));
+    first.addAll(of(40, Sent.OTHER_REVISION));
+    first.addAll(of(40, Sent.OTHER_DIGEST));
     Collections.shuffle(first, chance);
-    List<Sent> second = new ArrayList<>(of(150, Sent.VALID));
-    second.addAll(of(150, Sent.DOUBLED));
-    second.addAll(of(100, Sent.STRANGER));
+    List<Sent> second = new ArrayList<>(of(30, Sent.VALID));
+    second.addAll(of(30, Sent.DOUBLED));
+    second.addAll(of(20, Sent.STRANGER));
     Collections.shuffle(second, chance);
     first.addAll(second);
     return first;
   }
 
   private static List<Sent> of(int number, Sent sent) {
-    return IntStream.range(0, number).mapToObj(_ -> sent).toList();
+    return IntStream.range(0, number * TIMES).mapToObj(_ -> sent).toList();
   }
 
   private static Told send(

@@ -32,6 +32,8 @@ final class ImageIT {
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+
   @TempDir static Path folder;
   private static Path image = Path.of("");
 
@@ -92,7 +94,12 @@ final class ImageIT {
         ChildProcess.start(
             new ChildProcess.Launch(
                 "starter",
-                List.of(JAVA, "@" + image.resolve("starter"), "--config", configuration.toString()),
+                List.of(
+                    JAVA,
+                    QUICK_START,
+                    "@" + image.resolve("starter"),
+                    "--config",
+                    configuration.toString()),
                 variables(port),
                 folder.resolve("log")));
     try (starter;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A storm of alerts, on a sandbox of its own: it is counted on the whole target. */
+@OnlyInKillMatrix
 @Timeout(600)
 final class StormIT {
   private static final int ALERTS = 200;

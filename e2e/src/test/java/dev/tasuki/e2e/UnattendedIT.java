@@ -174,6 +174,7 @@ final class UnattendedIT {
 
   @Test
   @Order(4)
+  @OnlyInKillMatrix
   void aGeneratedClientStartsARunOnceAndIsCalledBackForEachState() throws Exception {
     String run =
         GeneratedClient.run(

@@ -10,24 +10,24 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Plays every construct in a process of its own, whose histories are kept by {@code
- * -Dtasuki.histories}, and replays the stored ones.
+ * -Dtasuki.histories}. With {@code -Dtasuki.kill-matrix=true} it replays the stored ones too.
  */
 final class OtherJvm {
   private OtherJvm() {}
 
   public static void main(String[] arguments) {
+    LauncherDiscoveryRequestBuilder request =
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(
+                selectClass(WholeLanguageTest.class),
+                selectClass(RunbookWorkflowTest.class),
+                selectClass(StandingRunsTest.class),
+                selectClass(BegunAnewTest.class));
+    if (Boolean.getBoolean("tasuki.kill-matrix")) {
+      request.selectors(selectClass(StoredHistoriesTest.class));
+    }
     SummaryGeneratingListener summary = new SummaryGeneratingListener();
-    LauncherFactory.create()
-        .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(
-                    selectClass(WholeLanguageTest.class),
-                    selectClass(RunbookWorkflowTest.class),
-                    selectClass(StandingRunsTest.class),
-                    selectClass(BegunAnewTest.class),
-                    selectClass(StoredHistoriesTest.class))
-                .build(),
-            summary);
+    LauncherFactory.create().execute(request.build(), summary);
     summary.getSummary().printFailuresTo(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     System.exit(summary.getSummary().getTotalFailureCount() == 0 ? 0 : 1);
   }

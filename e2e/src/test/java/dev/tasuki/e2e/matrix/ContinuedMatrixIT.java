@@ -36,7 +36,14 @@ final class ContinuedMatrixIT {
   @Test
   void aRunThatNothingInterruptsGoesOnInSeveralExecutions() {
     Together.each(
-        List.of(Construct.values()),
+        ALL
+            ? List.of(Construct.values())
+            : List.of(
+                Construct.FINALLY_IN_UNDO,
+                Construct.HELD_RETRY,
+                Construct.PARALLEL,
+                Construct.TASK,
+                Construct.ANEW),
         construct -> {
           Plan plan = construct.plan(LedgerAction.PROBE);
           String run = rig.start(plan);

@@ -127,8 +127,14 @@ final class KillMatrixIT {
     new Handover(rig, LedgerAction.TOKEN).betweenReleaseAndGrant();
   }
 
+  /** Together, since after a reset each waits for most of a minute. */
   @Test
-  void aResetToEveryWorkflowTask() {
+  void aResetToEveryWorkflowTaskAndOneAfterWhichAnOldApprovalCountsNoMore() {
+    Together.each(
+        List.<Runnable>of(this::resetToEveryTask, this::resetToTheApproval), Runnable::run);
+  }
+
+  private void resetToEveryTask() {
     List<Setback> all = new ArrayList<>();
     for (Construct construct : Construct.repeatable()) {
       if (ALL) {
@@ -145,8 +151,7 @@ final class KillMatrixIT {
   }
 
   /** Server 1.32.0 hands the old decision to the new run, whose gate it fits: it passes. */
-  @Test
-  void anApprovalThatTemporalAppliesAgainAfterAResetCountsNoMore() {
+  private void resetToTheApproval() {
     String run = rig.start(Construct.PLAIN.plan(LedgerAction.ASK));
     rig.person(run).attend();
     rig.chronicle()

@@ -27,6 +27,8 @@ class AwsModelsIT {
                 "--cache=" + python.resolve("../../..").normalize()));
     if (Boolean.getBoolean("tasuki.write-models")) {
       command.add("--write");
+    } else if (!Boolean.getBoolean("tasuki.kill-matrix")) {
+      command.addAll(List.of("--only", "autoscaling", "cloudwatch", "eks", "iam", "rds", "s3"));
     }
 
     assertThatCode(() -> Command.run(command, Map.of(), "confirm the models of AWS", _ -> {}))

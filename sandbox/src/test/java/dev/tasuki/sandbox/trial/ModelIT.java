@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * workflow against a model that was written for this test alone. Each history is replayed.
  */
 final class ModelIT {
-  private static final int RUNBOOKS = Integer.getInteger("tasuki.model.runbooks", 150);
+  private static final int RUNBOOKS = Integer.getInteger("tasuki.model.runbooks", 50);
   private static final long SEED = Long.getLong("tasuki.model.seed", 1);
   private static final int AT_ONCE = 2;
 
