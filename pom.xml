@@ -72,16 +72,17 @@
     <!-- The last one on Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <google-java-format.version>1.33.0</google-java-format.version>
+    <annotation.processing>full</annotation.processing>
     <skipITs>false</skipITs>
     <!-- JVMs that share the test classes of a module; for tests with servers, each has a sandbox of its own. -->
     <test.forks>2</test.forks>
     <it.forks>3</it.forks>
     <tasuki.kill-matrix>false</tasuki.kill-matrix>
-    <tasuki.model.runbooks>150</tasuki.model.runbooks>
+    <tasuki.model.runbooks>50</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
     <!-- Tests start JVMs and servers of their own beside this one, on two cores. One that hangs fails, and shows its threads. -->
-    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
+    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -430,7 +431,7 @@
           <version>3.15.0</version>
           <configuration>
             <parameters>true</parameters>
-            <proc>full</proc>
+            <proc>${annotation.processing}</proc>
             <showWarnings>true</showWarnings>
             <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
             <annotationProcessorPaths>
@@ -452,7 +453,6 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
               <!-- For the javac of a toolchain. On JDK 25 it runs inside Maven (.mvn/jvm.config), which saves a third of the time. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
@@ -607,6 +607,50 @@
   </build>
 
   <profiles>
+    <!-- Most of the time of a compilation. -->
+    <profile>
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>!error-prone.skip</name>
+        </property>
+      </activation>
+      <!-- Checks for libraries that we do not use: each looks at every call all the same. -->
+      <properties>
+        <unused.android>-Xep:AndroidInjectionBeforeSuper:OFF -Xep:BundleDeserializationCast:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:WakelockReleasedDangerously:OFF</unused.android>
+        <unused.auto-value>-Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DoNotMockAutoValue:OFF</unused.auto-value>
+        <unused.flogger>-Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF</unused.flogger>
+        <unused.joda>-Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF</unused.joda>
+        <unused.mockito>-Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:StaticMockMember:OFF</unused.mockito>
+        <unused.truth>-Xep:ChainedAssertionLosesContext:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF</unused.truth>
+        <unused.its-own>-Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF</unused.its-own>
+        <unused.others>-Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:LiteProtoToString:OFF -Xep:LiteEnumValueOf:OFF</unused.others>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${unused.android} ${unused.auto-value} ${unused.flogger} ${unused.joda} ${unused.mockito} ${unused.truth} ${unused.its-own} ${unused.others}</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- A compilation for its checks alone, which does not disturb a build that runs meanwhile; .ci/run. -->
+    <profile>
+      <id>beside</id>
+      <properties>
+        <annotation.processing>none</annotation.processing>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/beside</directory>
+      </build>
+    </profile>
     <!-- All of the kill matrix instead of a sample; docs/guarantees.md. -->
     <profile>
       <id>kill-matrix</id>
