@@ -744,6 +744,11 @@
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <!-- To share classes among several JVMs, Maven would load them itself, and an older Java cannot. -->
+      <properties>
+        <test.forks>1</test.forks>
+        <it.forks>1</it.forks>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -11,11 +11,6 @@
   <artifactId>e2e</artifactId>
   <description>Tests over everything, on a real Temporal server.</description>
 
-  <properties>
-    <!-- These tests wait for timers more than for the processor. With five on two cores, workers answer too late. -->
-    <it.forks>4</it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
@@ -128,4 +123,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Where the profile "toolchain" of the root is not active. -->
+    <profile>
+      <id>forks</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <!-- These tests wait for timers more than for the processor. With five on two cores, workers answer too late. -->
+        <it.forks>4</it.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
