@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 final class ApiTest {
-  private static final String START =
+  static final String START =
       "{\"runbook\":\"node-replace\",\"target\":\"prod-a\",\"parameters\":{\"node\":\"n1\"}}";
 
   @AutoClose private static StarterFixture starter;
@@ -299,25 +299,6 @@ final class ApiTest {
         .isEmpty();
   }
 
-  @Test
-  void withoutAWorkerTheAnswerSaysSoAndKeepsWhatTemporalKnows() {
-    try (StarterFixture lonely = StarterFixture.withoutWorker()) {
-      String id =
-          StarterFixture.json(lonely.post("/api/v1/runs", ALICE, START)).path("id").asText();
-      HttpResponse<String> page = lonely.get("/api/v1/runs/" + id, ALICE);
-      assertProblem(page, 503, "TSK503");
-      assertThat(page.body()).contains("started").contains("by alice on prod-a");
-      HttpResponse<String> decision =
-          lonely.post(
-              "/api/v1/runs/" + id + "/decisions",
-              ALICE,
-              decision("\"revision\":2,\"digest\":\"" + RecordingRun.DIGEST + "\""));
-      assertThat(decision.statusCode()).isEqualTo(200);
-      assertThat(decision.body()).contains("Noted, and not yet counted");
-      assertThat(lonely.signals(id)).as("kept for the next worker").containsExactly("decideLater");
-    }
-  }
-
   private static JsonNode started() {
     HttpResponse<String> answer = starter.post("/api/v1/runs", ALICE, START);
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
@@ -333,7 +314,7 @@ final class ApiTest {
         starter.send(starter.configuration(), request, "/api/v1/runs", Optional.of(ALICE)));
   }
 
-  private static String decision(String fields) {
+  static String decision(String fields) {
     return "{\"gate\":\"replace\",\"verdict\":\"approve\"," + fields + "}";
   }
 
@@ -345,7 +326,7 @@ final class ApiTest {
     return StarterFixture.json(answer).path("code").asText();
   }
 
-  private static void assertProblem(HttpResponse<String> answer, int status, String code) {
+  static void assertProblem(HttpResponse<String> answer, int status, String code) {
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
     assertThat(answer.headers().firstValue("content-type").orElse(""))
         .startsWith("application/problem+json");

@@ -1,6 +1,5 @@
 package dev.tasuki.starter;
 
-import static dev.tasuki.starter.StarterFixture.ALERT_TOKEN;
 import static dev.tasuki.starter.StarterFixture.ALICE;
 import static dev.tasuki.starter.StarterFixture.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -227,16 +226,6 @@ final class StormsTest {
     for (int i = 1; i <= 3; i++) {
       HttpResponse<String> answer = starter.alert("am-careful", alert("changed-" + i));
       assertThat(states(StarterFixture.json(answer))).containsExactly("started");
-    }
-  }
-
-  @Test
-  void withoutAWorkerTheSenderIsToldToComeBack() {
-    try (StarterFixture lonely = StarterFixture.withoutWorker()) {
-      HttpResponse<String> answer = lonely.post("/alerts/am", ALERT_TOKEN, alert("n1"));
-      assertThat(answer.statusCode()).isEqualTo(503);
-      assertThat(StarterFixture.json(answer).path("code").asText()).isEqualTo("TSK503");
-      assertThat(answer.headers().firstValue("retry-after")).isPresent();
     }
   }
 }

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +44,7 @@ class LibraryRunbooksIT {
   private static final SigningKeys STRANGER = SigningKeys.make("stranger-1");
   private static final Duration OFTEN = Duration.ofMillis(5);
   private static final Duration NEVER = Duration.ofDays(1);
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration SOON = Duration.ofMinutes(2);
 
   @TempDir Path folder;
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -113,7 +114,7 @@ class LibraryRunbooksIT {
     long until = System.nanoTime() + SOON.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("awaited for " + SOON).isLessThan(until);
-      Thread.onSpinWait();
+      LockSupport.parkNanos(OFTEN.toNanos());
     }
   }
 

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Through Temporal, whose heartbeats carry what was sent from one attempt to the next. */
-class DeliverNoticeTest {
+class DeliverNoticeIT {
   private static final String YAML =
       HandsOfYaml.LOOPBACK
           + """

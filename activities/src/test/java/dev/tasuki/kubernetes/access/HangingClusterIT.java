@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HangingClusterTest {
+class HangingClusterIT {
   @TempDir Path folder;
 
   private static Optional<TargetFailure> read(ConfiguredClusters clusters, String cluster) {

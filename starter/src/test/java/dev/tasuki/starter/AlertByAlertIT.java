@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Posts to the shipped runbook, and to one with two triggers: no alert loses another one. */
-final class AlertByAlertTest {
+final class AlertByAlertIT {
   private static final String SINCE = "2026-11-22T11:00:00Z";
   private static final String LONG_AGO = "2026-11-02T11:00:00Z";
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ProbesTest {
+class ProbesIT {
   private static final String ALLOW =
       "probes: { allow: [{ hosts: [shop.test, gone.invalid, 127.0.0.1], secrets: [secret:env/SECRET, secret:env/LOGIN], database-tls: none }] }\n";
   private static final HandsOfYaml HANDS = HandsOfYaml.of(HandsOfYaml.LOOPBACK + ALLOW);

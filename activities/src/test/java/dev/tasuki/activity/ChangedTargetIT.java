@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * not run, in anything else it does. Every action that changes something and has a hand is here, or
  * on a real control plane.
  */
-class ChangedTargetTest {
+class ChangedTargetIT {
   private static final String ARGO_CD = "ArgocdHandsIT";
   private static final String ARGO_CD_SYNC = "ArgocdSyncIT";
   private static final String OBJECTS = "ObjectHandsIT";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-final class TrialApplicationTest {
+final class TrialApplicationIT {
   private static final String TEST =
       """
       test: a-week

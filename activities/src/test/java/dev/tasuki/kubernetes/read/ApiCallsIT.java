@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What is made of answers that break off, stop, or are none. */
-final class ApiCallsTest {
+final class ApiCallsIT {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n";
 
   private final CountDownLatch over = new CountDownLatch(1);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class KubernetesStandInTest {
+class KubernetesStandInIT {
   private static final Duration SOON = Duration.ofSeconds(10);
 
   private final KubernetesStandIn cluster = KubernetesStandIn.start(0);
