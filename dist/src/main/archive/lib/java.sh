@@ -54,8 +54,8 @@ command_line() {
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
-  # It keeps most of what outlives one collection, and ends before compiled code would need one.
-  check) options="-XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m $options" ;;
+  # It holds all files at once, keeps what outlives one collection, and ends before compiled code would need one.
+  check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m $options" ;;
   esac
   case $options in
   *-XX:+Use*GC*) ;; # the JVM takes one collector only

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * as the check itself.
  */
 final class Checkers {
-  private static final int MOST_CHECKERS = 1_500;
+  private static final int MOST_CHECKERS = 500;
 
   private static final List<CelFunctionDecl> ADDED =
       Stream.of(
