@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,7 @@ public final class BenchApplication {
       return;
     }
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
-    int runs = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 128;
+    int runs = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 64;
     RunbookWorkflow.warmUp();
     System.out.println(SignatureCost.text());
     switch (what) {
@@ -74,15 +75,12 @@ public final class BenchApplication {
   }
 
   private static void compare(int rounds, int runs) {
+    Comparison comparison = new Comparison(Optional.empty(), variants());
     // So that the compiler is done before the first round.
-    try (Stage stage = new Stage()) {
-      var _ = new Comparison(stage, variants()).rows(2, runs * 2, 4);
-    }
+    var _ = comparison.rows(5, runs, 4);
     System.out.print("In the JVM:\n\n" + Comparison.HEAD);
     for (int atOnce : AT_ONCE) {
-      try (Stage stage = new Stage()) {
-        System.out.print(new Comparison(stage, variants()).rows(rounds, runs, atOnce));
-      }
+      System.out.print(comparison.rows(rounds, runs, atOnce));
     }
     System.out.println();
   }
@@ -123,11 +121,11 @@ public final class BenchApplication {
   /** A run costs the real server ten times as much, so there are fewer. */
   private static void onServer(Sandbox sandbox, int rounds, int runs) {
     try (Stage stage = Stage.on(sandbox.temporalAddress())) {
-      Comparison comparison = new Comparison(stage, variants());
-      var _ = comparison.rows(1, runs / 8 + 1, 4);
+      Comparison comparison = new Comparison(Optional.of(stage), variants());
+      var _ = comparison.rows(1, runs / 4 + 1, 4);
       System.out.print("On the real server:\n\n" + Comparison.HEAD);
       for (int atOnce : AT_ONCE) {
-        System.out.print(comparison.rows(rounds, Math.max(atOnce, runs / 8), atOnce));
+        System.out.print(comparison.rows(rounds, Math.max(atOnce, runs / 4), atOnce));
       }
       System.out.println();
     }

@@ -2,11 +2,12 @@ package dev.tasuki.bench;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Variants side by side on one worker: in each round each of them, in turns of who is first. */
+/** Variants side by side: in each round each of them, in turns of who is first. */
 final class Comparison {
 
   static final String HEAD =
@@ -23,13 +24,20 @@ final class Comparison {
           new Measure("%.1f ms", Segment.Cost::worker),
           new Measure("%.0f ms", Segment.Cost::process));
 
-  private final Stage stage;
+  private static final int WARM = 8;
+
+  private final Optional<Stage> shared;
   private final List<ComparedWorkflow> variants;
   private int segments;
 
-  /** What is compared, the first variant being the measure of the others. */
-  Comparison(Stage stage, List<ComparedWorkflow> variants) {
-    this.stage = stage;
+  /**
+   * What is compared, the first variant being the measure of the others.
+   *
+   * @param shared absent for a new server in the JVM for each segment: that one gets slower with
+   *     each run that it has had
+   */
+  Comparison(Optional<Stage> shared, List<ComparedWorkflow> variants) {
+    this.shared = shared;
     this.variants = List.copyOf(variants);
   }
 
@@ -40,14 +48,23 @@ final class Comparison {
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < variants.size(); i++) {
         int which = round % 2 == 0 ? i : variants.size() - 1 - i;
-        System.gc();
-        Segment segment = new Segment(stage, variants.get(which));
-        costs.get(which).add(segment.measure("run" + segments++, count, atOnce));
+        costs.get(which).add(measure(variants.get(which), count, atOnce));
       }
     }
     return IntStream.range(0, variants.size())
         .mapToObj(i -> row(atOnce, i, costs.get(i), costs.getFirst()))
         .collect(Collectors.joining());
+  }
+
+  private Segment.Cost measure(ComparedWorkflow variant, int count, int atOnce) {
+    System.gc();
+    if (shared.isPresent()) {
+      return new Segment(shared.get(), variant).measure("run" + segments++, count, atOnce);
+    }
+    try (Stage stage = new Stage()) {
+      var _ = new Segment(stage, variant).measure("warm", WARM, WARM);
+      return new Segment(stage, variant).measure("run", count, atOnce);
+    }
   }
 
   private String row(int atOnce, int variant, List<Segment.Cost> own, List<Segment.Cost> base) {

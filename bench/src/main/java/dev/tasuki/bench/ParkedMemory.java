@@ -2,12 +2,16 @@ package dev.tasuki.bench;
 
 import io.temporal.client.WorkflowStub;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What runs that wait for people take of a worker's heap while it keeps them all in its cache. */
 final class ParkedMemory {
 
   private static final int AT_ONCE = 8;
+
+  /** The server in the JVM gets slower with each run that it has. */
+  private static final int OF_A_SERVER = 250;
 
   private ParkedMemory() {}
 
@@ -24,21 +28,31 @@ final class ParkedMemory {
     return text.toString();
   }
 
-  /** The server is in this heap too, so what counts is what goes when the cache is emptied. */
+  /** The servers are in this heap too, so what counts is what goes when the caches are emptied. */
   private static long bytes(ComparedWorkflow variant, int runs) {
-    try (Stage stage = Stage.caching(runs)) {
-      for (int i = 0; i < runs + AT_ONCE; i++) {
-        if (i < runs) {
-          WorkflowStub run = Starts.stub(stage, variant.type(), id(i));
-          variant.prepared(stage, run, id(i)).run();
-        }
-        if (i >= AT_ONCE) {
-          var _ = stage.milestones().waiting(id(i - AT_ONCE)).join();
-        }
+    List<Stage> stages = new ArrayList<>();
+    try {
+      for (int left = runs; left > 0; left -= OF_A_SERVER) {
+        stages.add(Stage.caching(OF_A_SERVER));
+        park(stages.getLast(), variant, Math.min(left, OF_A_SERVER));
       }
       long parked = liveHeap();
-      stage.emptyCache();
+      stages.forEach(Stage::emptyCache);
       return parked - liveHeap();
+    } finally {
+      stages.forEach(Stage::close);
+    }
+  }
+
+  private static void park(Stage stage, ComparedWorkflow variant, int runs) {
+    for (int i = 0; i < runs + AT_ONCE; i++) {
+      if (i < runs) {
+        WorkflowStub run = Starts.stub(stage, variant.type(), id(i));
+        variant.prepared(stage, run, id(i)).run();
+      }
+      if (i >= AT_ONCE) {
+        var _ = stage.milestones().waiting(id(i - AT_ONCE)).join();
+      }
     }
   }
 
@@ -46,9 +60,13 @@ final class ParkedMemory {
     return "parked-" + run;
   }
 
+  /** The serial collector compacts all of the heap only each fourth time. */
   private static long liveHeap() {
-    System.gc();
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 4; i++) {
+      System.gc();
+      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    }
+    return least;
   }
 }

@@ -14,6 +14,7 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,12 @@ final class Stage implements AutoCloseable {
                     .setNamespace(place.namespace())
                     .setDataConverter(TasukiData.converter())
                     .build())
-            .setWorkerFactoryOptions(place.cache().setWorkerInterceptors(milestones).build());
+            .setWorkerFactoryOptions(
+                place
+                    .cache()
+                    .setShutdownCheckInterval(Duration.ofMillis(1))
+                    .setWorkerInterceptors(milestones)
+                    .build());
     place
         .address()
         .ifPresentOrElse(

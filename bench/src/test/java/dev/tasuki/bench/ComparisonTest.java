@@ -34,7 +34,8 @@ final class ComparisonTest {
   void readsThatStandTogetherNeedLessThanHalfOfTheEvents() {
     List<String> rows =
         new Comparison(
-                stage, List.of(new ByHand(), new ByRunbook("together", BenchRunbooks.compared())))
+                Optional.of(stage),
+                List.of(new ByHand(), new ByRunbook("together", BenchRunbooks.compared())))
             .rows(1, 2, 2)
             .lines()
             .toList();
