@@ -174,6 +174,7 @@ final class ReadsTogetherTest extends OnTestServer {
         () -> {
           if (hands.acted.size() == 1) {
             pause(true);
+            await(stub(ID), view -> view.state() == RunState.PAUSED);
           }
         });
     WorkflowStub run = start(read("a"), read("b"), read("c"));
