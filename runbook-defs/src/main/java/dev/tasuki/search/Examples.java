@@ -4,9 +4,12 @@ import dev.tasuki.library.ShippedFiles;
 import dev.tasuki.message.ResourceText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * How people who do not know the cause tell of the troubles that the shipped runbooks are for.
@@ -15,6 +18,7 @@ import java.util.TreeSet;
  */
 final class Examples {
   private static final SortedMap<String, List<String>> ALL = read();
+  private static final Map<String, List<Set<String>>> TERMS = new ConcurrentHashMap<>();
 
   private Examples() {}
 
@@ -37,5 +41,11 @@ final class Examples {
   /** Also for a team's runbook that stands in the place of a shipped one; none for other ids. */
   static List<String> of(String id) {
     return List.copyOf(ALL.getOrDefault(id, List.of()));
+  }
+
+  /** The terms of each example. They are kept, since Slack builds an index for every search. */
+  static List<Set<String>> termsOf(String id) {
+    return TERMS.computeIfAbsent(
+        id, _ -> of(id).stream().map(one -> Set.copyOf(SearchText.terms(one).keySet())).toList());
   }
 }

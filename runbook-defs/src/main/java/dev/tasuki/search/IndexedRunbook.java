@@ -71,8 +71,7 @@ record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> ter
     symptoms.forEach(one -> add(terms, Section.SYMPTOMS, SearchText.terms(one).keySet()));
     add(terms, Section.TRIGGERS, SearchText.words(quoted).keySet());
     add(terms, Section.SUMMARY, SearchText.terms(summary).keySet());
-    Examples.of(written.id())
-        .forEach(one -> add(terms, Section.EXAMPLES, SearchText.terms(one).keySet()));
+    Examples.termsOf(written.id()).forEach(one -> add(terms, Section.EXAMPLES, one));
     String text = String.join("\n", title, summary, String.join("\n", symptoms), triggers);
     return new IndexedRunbook(runbook, SearchText.of(text), terms);
   }

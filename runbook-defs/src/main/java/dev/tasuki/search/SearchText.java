@@ -31,7 +31,8 @@ final class SearchText {
               + "|needs?|never|nobody|nothing|other|right|runs?|says?|see[ns]?|seeing|seems?|some(?:body|one)"
               + "|times|wants?|another|anything|everything|ago|half|keeps?|looks?|lots?|once|sits?|things?|today"
               + "|yesterday|hours?|minutes?|days?|weeks?|morning|please|know|think|maybe|may|might|must"
-              + "|shows?|appears?|under|too|many|much|though|although|own|randomly|sometimes");
+              + "|shows?|appears?|under|too|many|much|though|although|own|randomly|sometimes"
+              + "|今日|昨日|今朝|何");
 
   private static final Pattern PARTICLE = Pattern.compile("[がをにのはでともへ]|ない|した");
   private static final int WORDS_OF_A_SENTENCE = 6;
