@@ -55,7 +55,8 @@ command_line() {
   worker | starter | up) options="" ;; # the options are for what these start
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   # It holds all files at once, keeps what outlives one collection, and ends before compiled code would need one.
-  check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m $options" ;;
+  # It is over in seconds, so its code is compiled sooner than usual.
+  check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500 $options" ;;
   esac
   case $options in
   *-XX:+Use*GC*) ;; # the JVM takes one collector only

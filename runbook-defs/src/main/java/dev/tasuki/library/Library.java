@@ -156,7 +156,7 @@ public final class Library {
             .filter(file -> !names.contains(file.file()))
             .toList();
     List<SourceText> needed =
-        ShippedFiles.needed(List.of(), Stream.concat(files.stream(), others.stream()).toList());
+        ShippedFiles.neededBeside(Stream.concat(files.stream(), others.stream()).toList());
     List<Problem> found =
         problemsOf(
             files, FilesChecker.check(List.of(files, others, needed), catalogue, configuration));

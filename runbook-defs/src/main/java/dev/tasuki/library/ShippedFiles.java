@@ -16,11 +16,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The files of {@code runbook-defs/library}, which its {@code index} lists. */
 public final class ShippedFiles {
   static final String PLACE = "shipped:";
   private static final String SHARED = "shared";
+  private static final Pattern HEAD = Pattern.compile("(?:runbook|block|guard): ([a-z0-9-]+)\\R");
   private static final List<Listed> INDEX =
       ResourceText.of(ShippedFiles.class, "index")
           .lines()
@@ -110,9 +113,30 @@ public final class ShippedFiles {
    * stands in a text, so that nothing has to be parsed to find them.
    */
   static List<SourceText> needed(Collection<String> ids, List<SourceText> own) {
+    return needed(ids, own, Set.of());
+  }
+
+  /**
+   * What the user's files may use, without the ids that they define themselves. Where such a file
+   * cannot be parsed, its id is then unknown.
+   */
+  static List<SourceText> neededBeside(List<SourceText> own) {
+    Set<String> defined = new HashSet<>();
+    for (SourceText file : own) {
+      Matcher head = HEAD.matcher(file.content());
+      if (head.lookingAt()) {
+        defined.add(head.group(1));
+      }
+    }
+    return needed(List.of(), own, defined);
+  }
+
+  private static List<SourceText> needed(
+      Collection<String> ids, List<SourceText> own, Set<String> without) {
     List<String> texts = new ArrayList<>(ids);
     own.forEach(file -> texts.add(file.file() + "\n" + file.content()));
     List<Listed> left = new ArrayList<>(INDEX.stream().filter(file -> !file.test()).toList());
+    left.removeIf(file -> without.contains(file.id()));
     List<SourceText> needed = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     while (!texts.isEmpty() && !left.isEmpty()) {

@@ -41,6 +41,10 @@ public final class MomentText {
   }
 
   private static Optional<Instant> instant(String iso) {
+    // Most texts are no moment, and an exception for each costs time.
+    if (iso.isEmpty() || "0123456789+-".indexOf(iso.charAt(0)) < 0) {
+      return Optional.empty();
+    }
     try {
       return Optional.of(Instant.parse(iso));
     } catch (DateTimeException e) {

@@ -15,7 +15,9 @@ final class PlainScalars {
   private PlainScalars() {}
 
   static YamlNode read(String text, Place place, ScalarLayout layout, Problems problems) {
-    Tag tag = RESOLVER.resolve(text, true);
+    // No word of the schema is longer than "false", and its patterns cost time.
+    boolean word = text.length() > "false".length() && Character.isLetter(text.charAt(0));
+    Tag tag = word ? Tag.STR : RESOLVER.resolve(text, true);
     if (tag.equals(Tag.NULL)) {
       return new YamlNode.Nothing(place);
     }
