@@ -27,9 +27,13 @@ import java.util.stream.IntStream;
 final class AlertToQuestion {
 
   private static final String OWN_WAIT = "recovers";
+
+  /** The shortest that ends as the usual five minutes do: with a try five seconds after another. */
+  private static final String PATIENCE_OF_RUN = "10s";
+
   private static final String PERSON = "hanako";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int WARM = 3;
+  private static final int WARM = 2;
 
   private static final List<String> PARTS =
       List.of(
@@ -76,7 +80,7 @@ final class AlertToQuestion {
             node,
             "firing",
             posted,
-            new TreeMap<>(Map.of("tasuki_patience", "5s")));
+            new TreeMap<>(Map.of("tasuki_patience", PATIENCE_OF_RUN)));
     String run = sandbox.sendAlert(alert).runs().getFirst();
     Instant shown = asked(run);
     RunView view = view(run);

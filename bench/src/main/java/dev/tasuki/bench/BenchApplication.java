@@ -77,7 +77,7 @@ public final class BenchApplication {
   private static void compare(int rounds, int runs) {
     Comparison comparison = new Comparison(Optional.empty(), variants());
     // So that the compiler is done before the first round.
-    var _ = comparison.rows(5, runs, 4);
+    var _ = comparison.rows(4, runs, 4);
     System.out.print("In the JVM:\n\n" + Comparison.HEAD);
     for (int atOnce : AT_ONCE) {
       System.out.print(comparison.rows(rounds, runs, atOnce));
@@ -113,7 +113,7 @@ public final class BenchApplication {
         System.out.println(ClusterReads.table(sandbox, rounds * 7));
       }
       if (parts.contains("alert")) {
-        System.out.println(AlertToQuestion.table(sandbox, rounds * 2 + 1));
+        System.out.println(AlertToQuestion.table(sandbox, rounds + 2));
       }
     }
   }
