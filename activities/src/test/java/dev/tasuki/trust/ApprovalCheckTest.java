@@ -58,6 +58,28 @@ class ApprovalCheckTest {
   }
 
   @Test
+  void aSignatureThatWasCheckedOnceProvesNothingElse() {
+    Trust trust = run.trust(now);
+    Signed<DecisionRecord> good = Forgery.KEYS.signer().sign(run.decision(Forgery.HANAKO));
+    trust.checkChange(run.call(Optional.of(with(good))), run.contract(), run.caller());
+
+    run.input.put("node", "ip-10-0-1-18");
+    ActionCall copied =
+        run.call(
+            Optional.of(
+                with(new Signed<>(run.decision(Forgery.HANAKO), good.keyId(), good.signature()))));
+    ActionCall reused = run.call(Optional.of(with(good)));
+    for (int again = 0; again < 2; again++) {
+      assertRefused(
+          RunbookError.SIGNATURE_REFUSED,
+          () -> trust.checkChange(copied, run.contract(), run.caller()));
+      assertRefused(
+          RunbookError.APPROVAL_UNPROVEN,
+          () -> trust.checkChange(reused, run.contract(), run.caller()));
+    }
+  }
+
+  @Test
   void onlyThoseAreNamedAsApproversWhoseDecisionsWereVerified() {
     ActionCall call = run.call(Optional.of(run.approvedBy(Forgery.HANAKO)));
 
