@@ -65,8 +65,10 @@ public final class Interpreter {
    *
    * <p>6: quick reads that stand together are one activity. A new question, form or hold, and the
    * end of the run, are announced without the pause between two announcements.
+   *
+   * <p>From 7 on, each change has a named constant where it takes effect.
    */
-  public static final int SEMANTICS = 6;
+  public static final int SEMANTICS = 7;
 
   private final Run run;
   private final Guards guards;
