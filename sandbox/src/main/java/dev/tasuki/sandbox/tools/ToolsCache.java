@@ -160,6 +160,24 @@ public final class ToolsCache {
         .orElseGet(() -> programsOfPackage(debian).resolve(debian));
   }
 
+  /** Alertmanager's command line, found as {@link #fetchAlertmanager} finds the server. */
+  public Path fetchAmtool() {
+    return onPath("amtool")
+        .orElseGet(() -> programsOfPackage("prometheus-alertmanager").resolve("amtool"));
+  }
+
+  /** nginx, found as {@link #fetchPrometheus} finds Prometheus. */
+  public Path fetchNginx() {
+    return onPath("nginx")
+        .orElseGet(() -> programsOfPackage("nginx").resolveSibling("sbin").resolve("nginx"));
+  }
+
+  /** The checker of GitHub workflows: that of the {@code PATH}, else that of conda-forge. */
+  public Path fetchActionlint() {
+    return onPath("actionlint")
+        .orElseGet(() -> fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
+  }
+
   private Path programsOfPackage(String name) {
     return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
   }

@@ -1,0 +1,96 @@
+package dev.tasuki.e2e.documents;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A document, or a part of one.
+ *
+ * @param name its path below the checkout or the unpacked archive
+ */
+public record MarkdownPage(String name, String text) {
+  public static final Path CHECKOUT =
+      Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
+
+  private static final Pattern BLOCK =
+      Pattern.compile(
+          "^ *(`{3,}|~{3,}) *(\\w*)[^\n]*\n(.*?)^ *\\1$", Pattern.DOTALL | Pattern.MULTILINE);
+  private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]+)[^)]*\\)");
+
+  /** A fenced block; its language is empty where the page names none. */
+  public record Block(String page, String language, String text) {}
+
+  /** A page of the checkout. */
+  public static MarkdownPage of(String name) {
+    return read(CHECKOUT, CHECKOUT.resolve(name));
+  }
+
+  /** Every page in {@code folder} and below, named relative to {@code root}. */
+  public static List<MarkdownPage> below(Path root, String folder) throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve(folder))) {
+      return files
+          .filter(file -> file.toString().endsWith(".md"))
+          .sorted()
+          .map(file -> read(root, file))
+          .toList();
+    }
+  }
+
+  private static MarkdownPage read(Path root, Path file) {
+    try {
+      return new MarkdownPage(root.relativize(file).toString(), Files.readString(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The part under the second-level heading that begins with these words. */
+  public MarkdownPage section(String heading) {
+    int begin = text.indexOf("\n## " + heading);
+    if (begin < 0) {
+      throw new IllegalArgumentException("%s has no heading \"%s\"".formatted(name, heading));
+    }
+    int end = text.indexOf("\n## ", begin + 1);
+    return new MarkdownPage(name, text.substring(begin, end < 0 ? text.length() : end));
+  }
+
+  public List<Block> blocks() {
+    return BLOCK
+        .matcher(text)
+        .results()
+        .map(found -> new Block(name, found.group(2), found.group(3)))
+        .toList();
+  }
+
+  /** The texts of the blocks of one language, in their order. */
+  public List<String> blocks(String language) {
+    return blocks().stream()
+        .filter(block -> block.language().equals(language))
+        .map(Block::text)
+        .toList();
+  }
+
+  /** What stands between backticks outside of blocks. */
+  public List<String> codeSpans() {
+    return CODE_SPAN.matcher(prose()).results().map(found -> found.group(1)).toList();
+  }
+
+  /** The relative targets of its links and images, without their anchors. */
+  public List<String> linkedFiles() {
+    return LINK.matcher(CODE_SPAN.matcher(prose()).replaceAll(""))
+        .results()
+        .map(found -> found.group(1))
+        .filter(target -> !target.contains(":"))
+        .toList();
+  }
+
+  private String prose() {
+    return BLOCK.matcher(text).replaceAll("");
+  }
+}

@@ -1,0 +1,25 @@
+package dev.tasuki.e2e.documents;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.util.Locale;
+import java.util.function.Function;
+import org.junit.jupiter.api.Assumptions;
+
+/** Programs of the tools cache. */
+public final class OtherPrograms {
+  private OtherPrograms() {}
+
+  /** Skips the test where the program cannot be had; in CI that is a failure. */
+  public static <T> T fetch(Function<ToolsCache, T> program) {
+    try {
+      return program.apply(
+          new ToolsCache(MarkdownPage.CHECKOUT, System.getenv(), _ -> {}, Locale.ENGLISH));
+    } catch (RunbookException e) {
+      if ("true".equals(System.getenv("CI"))) {
+        throw e;
+      }
+      return Assumptions.abort(e.getMessage());
+    }
+  }
+}

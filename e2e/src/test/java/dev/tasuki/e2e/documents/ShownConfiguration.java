@@ -1,0 +1,61 @@
+package dev.tasuki.e2e.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.documents.MarkdownPage.Block;
+import dev.tasuki.json.Json;
+import java.util.List;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** Each block of configuration that a document shows for another program. */
+public enum ShownConfiguration {
+  ALERTMANAGER("docs/alertmanager.md", "yaml", "webhook_configs:"),
+  ALERTMANAGER_WITH_CHILD_ROUTES("docs/alertmanager.md", "yaml", "receiver: pager"),
+  PROMETHEUS_LABELS("docs/alertmanager.md", "yaml", "external_labels:"),
+  DATADOG_PAYLOAD("docs/alert-sources.md", "json", "$ALERT_ID"),
+  SERVICE_ACCOUNTS("docs/install.md", "sh", "kind: Secret"),
+  JOURNAL_TABLE("docs/journal.md", "sql", "tasuki_journal"),
+  TEMPORAL_DYNAMIC_CONFIG("docs/operations.md", "yaml", "MaxPollRPS"),
+  PROBE_TABLE("docs/probes.md", "sql", "tasuki_probe"),
+  NGINX("docs/slack.md", "nginx", "/slack/"),
+  GITHUB_WORKFLOW("docs/systems.md", "yaml", "workflow_dispatch:"),
+  BACKSTAGE_COMPONENT("docs/systems.md", "yaml", "kind: Component"),
+  HELM_VALUES("deploy/README.md", "yaml", "in-cluster:");
+
+  private final String page;
+  private final String language;
+  private final String mark;
+
+  /** The one block of this page and language that contains {@code mark}. */
+  ShownConfiguration(String page, String language, String mark) {
+    this.page = page;
+    this.language = language;
+    this.mark = mark;
+  }
+
+  Block block() {
+    List<Block> found =
+        MarkdownPage.of(page).blocks().stream()
+            .filter(block -> block.language().equals(language) && block.text().contains(mark))
+            .toList();
+    assertThat(found).as("%s blocks of %s with \"%s\"", language, page, mark).hasSize(1);
+    return found.getFirst();
+  }
+
+  /** As the page has it. */
+  public String text() {
+    return block().text();
+  }
+
+  /** Of a block of YAML: a tree that the caller may change. */
+  public ObjectNode tree() {
+    return yaml(text());
+  }
+
+  public static ObjectNode yaml(String text) {
+    Object read = new Load(LoadSettings.builder().build()).loadFromString(text);
+    return Json.read(Json.write(read), ObjectNode.class);
+  }
+}
