@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import javax.net.ssl.X509TrustManager;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
@@ -139,25 +140,33 @@ public final class SmtpRelay {
   }
 
   private TargetFailure notAccepted(Exception failure, PlainMail mail) {
-    for (Throwable cause : Throwables.getCausalChain(failure)) {
-      int code =
-          switch (cause) {
-            case SMTPSendFailedException refused -> refused.getReturnCode();
-            case SMTPAddressFailedException refused -> refused.getReturnCode();
-            case Throwable _ -> 0;
-          };
-      if (code >= 400 && code < 600) {
-        AuditIds.refused();
-        return new TargetFailure.Refused(
-            code < 500 ? RunbookError.TARGET_TRANSIENT : RunbookError.TARGET_INVALID,
-            "the system \"%s\" took the mail for nobody; check the recipients and the server. It said: %s"
-                .formatted(system.name(), said(cause)),
-            Optional.empty());
-      }
+    List<Throwable> refusals =
+        Throwables.getCausalChain(failure).stream()
+            .filter(it -> code(it) >= 400 && code(it) < 600)
+            .toList();
+    if (!refusals.isEmpty()) {
+      AuditIds.refused();
+      return new TargetFailure.Refused(
+          refusals.stream().allMatch(it -> code(it) < 500)
+              ? RunbookError.TARGET_TRANSIENT
+              : RunbookError.TARGET_INVALID,
+          "the system \"%s\" took the mail for nobody; check the recipients and the server. It said: %s"
+              .formatted(
+                  system.name(),
+                  refusals.stream().map(this::said).distinct().collect(Collectors.joining(", "))),
+          Optional.empty());
     }
     return new TargetFailure.Unanswered(
         "the system \"%s\" did not say whether it took the mail; look for %s in its log"
             .formatted(system.name(), mail.messageId()));
+  }
+
+  private static int code(Throwable cause) {
+    return switch (cause) {
+      case SMTPSendFailedException refused -> refused.getReturnCode();
+      case SMTPAddressFailedException refused -> refused.getReturnCode();
+      case Throwable _ -> 0;
+    };
   }
 
   private String said(Throwable cause) {

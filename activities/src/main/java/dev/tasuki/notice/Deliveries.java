@@ -20,7 +20,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The parts of one notice within one attempt, and what became of each. One that fails keeps no
@@ -39,6 +41,7 @@ final class Deliveries {
   private final SortedMap<String, Object> notes;
   private final SortedSet<String> reached = new TreeSet<>();
   private final SortedSet<String> missed = new TreeSet<>();
+  private final SortedSet<String> postponed = new TreeSet<>();
   private Optional<String> acknowledgedBy = Optional.empty();
   private Optional<RuntimeException> passing = Optional.empty();
 
@@ -49,11 +52,16 @@ final class Deliveries {
     this.notes = new TreeMap<>(attempt.lastProgress());
   }
 
-  /** Sends what may be sent twice. */
-  void repeatable(String whom, Runnable sending) {
+  /**
+   * Sends what may be sent twice.
+   *
+   * @param sending says whether anything was sent
+   */
+  void repeatable(String whom, BooleanSupplier sending) {
     try {
-      sending.run();
-      reach(whom);
+      if (sending.getAsBoolean()) {
+        reach(whom);
+      }
     } catch (RuntimeException e) {
       failed(whom, e, false);
     }
@@ -103,10 +111,12 @@ final class Deliveries {
     ApplicationFailure failure =
         FAILURES.map(e, new FailureMapper.Progress(ActivityNames.INCIDENT_NOTICE, false, sent));
     ErrorCategory category = RunbookError.byId(failure.getType()).orElseThrow().category();
+    String unreached = "%s was not reached: %s".formatted(whom, failure.getOriginalMessage());
     if (category.passing() && attempt.call().attempt() < mostAttempts) {
       passing = Optional.of(e);
+      postponed.add(unreached);
     } else if (category.definite()) {
-      miss("%s was not reached: %s".formatted(whom, failure.getOriginalMessage()));
+      miss(unreached);
     } else {
       miss("whether %s was reached is not known; it is not sent again".formatted(whom));
     }
@@ -133,7 +143,16 @@ final class Deliveries {
       attempt.fence();
       throw passing.get();
     }
-    return new IncidentTold(List.copyOf(reached), List.copyOf(missed), acknowledgedBy);
+    return new IncidentTold(List.copyOf(reached), unreached(), acknowledgedBy);
+  }
+
+  /** For parts that may be sent twice: the incident logs this, and sends again if that may help. */
+  synchronized IncidentTold soFar() {
+    return new IncidentTold(List.copyOf(reached), unreached(), acknowledgedBy, passing.isPresent());
+  }
+
+  private List<String> unreached() {
+    return Stream.concat(missed.stream(), postponed.stream()).toList();
   }
 
   private synchronized void note(String part, Map<String, Object> note) {

@@ -4,7 +4,6 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.HandList;
 import dev.tasuki.attempt.IncidentDelivery;
 import dev.tasuki.attempt.IncidentTold;
-import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.catalogue.people.PagerEvent;
 import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentView;
@@ -16,6 +15,9 @@ import dev.tasuki.people.Addressees;
 import dev.tasuki.people.Audience;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +32,7 @@ record PagedNotices(
     NoticeTexts texts) {
   private static final int LONGEST = 1_000;
 
-  /** A pager that is away is asked again by the next attempt, after all others have been paged. */
+  /** All groups are paged at the same time. The incident asks a pager that is away again. */
   IncidentTold page(IncidentDelivery delivery, Attempt attempt) {
     Deliveries deliveries = new Deliveries(attempt, Integer.MAX_VALUE);
     IncidentNotice notice = delivery.notice();
@@ -48,28 +50,39 @@ record PagedNotices(
                 summary,
                 urgency(delivery.view()));
         deliveries.repeatable(
-            service.get(), () -> deliveries.act(key, hands.of(PagerEvent.CONTRACT), event));
+            service.get(),
+            () -> {
+              var _ = deliveries.act(key, hands.of(PagerEvent.CONTRACT), event);
+              return true;
+            });
       }
-      return deliveries.told();
+      return deliveries.soFar();
     }
     // The pager of any other group would tell people outside a restricted incident of it.
-    for (String name : only.isEmpty() ? notice.to() : List.of(only)) {
-      String group = Audience.group(name, people.people());
-      if (groups.has(group)) {
-        for (String key : keys) {
-          deliveries.repeatable(
-              name,
-              over
-                  ? () -> groups.resolve(group, key)
-                  : () ->
-                      groups.run(
-                          new PageRequest(attempt.call().run(), key, List.of(group), summary)));
-        }
-      } else if (!over && notice.round() <= 1) {
-        deliveries.miss("%s has no pager in tasuki.yml".formatted(name));
+    List<String> names = only.isEmpty() ? notice.to() : List.of(only);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (String name : names) {
+        String group = Audience.group(name, people.people());
+        BooleanSupplier sending =
+            over ? () -> resolve(group, keys) : () -> trigger(name, notice, summary, deliveries);
+        threads.execute(() -> deliveries.repeatable(name, sending));
       }
     }
-    return deliveries.told();
+    return deliveries.soFar();
+  }
+
+  private boolean trigger(
+      String name, IncidentNotice notice, String summary, Deliveries deliveries) {
+    boolean paged = groups.trigger(Audience.group(name, people.people()), notice.key(), summary);
+    if (!paged && notice.round() <= 1) {
+      deliveries.miss("%s has no pager in tasuki.yml".formatted(name));
+    }
+    return paged;
+  }
+
+  private boolean resolve(String group, List<String> keys) {
+    keys.forEach(key -> groups.resolve(group, key));
+    return groups.has(group);
   }
 
   private static List<String> rounds(IncidentDelivery delivery) {

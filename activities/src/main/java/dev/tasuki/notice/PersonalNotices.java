@@ -27,6 +27,7 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
   private static final String ANSWERED = "answered";
   private static final String UNANSWERED = "unanswered";
 
+  /** One mail for each person: a server that refuses one address takes the mail for nobody. */
   IncidentTold mail(IncidentDelivery delivery, Attempt attempt) {
     Deliveries deliveries = new Deliveries(attempt, ATTEMPTS);
     List<Member> members =
@@ -35,25 +36,15 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
             deliveries,
             member -> member.contact().mail(),
             "%s has no mail address in tasuki.yml");
-    for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
-      List<String> readers =
-          members.stream()
-              .filter(member -> language(member).equals(language))
-              .map(Member::name)
-              .toList();
-      if (!readers.isEmpty()) {
-        SendMail.Input mail =
-            new SendMail.Input(
-                readers, texts.subject(delivery, language), texts.body(delivery, language), "");
-        deliveries
-            .once(
-                language.getLanguage(),
-                readers,
-                hands.of(SendMail.CONTRACT),
-                mail,
-                SendMail.Output::messageId)
-            .ifPresent(_ -> readers.forEach(deliveries::reach));
-      }
+    for (Member member : members) {
+      List<String> to = List.of(member.name());
+      Locale language = language(member);
+      SendMail.Input mail =
+          new SendMail.Input(
+              to, texts.subject(delivery, language), texts.body(delivery, language), "");
+      deliveries
+          .once(member.name(), to, hands.of(SendMail.CONTRACT), mail, SendMail.Output::messageId)
+          .ifPresent(_ -> deliveries.reach(member.name()));
     }
     return deliveries.told();
   }

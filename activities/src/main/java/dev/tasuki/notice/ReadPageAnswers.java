@@ -13,18 +13,24 @@ import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentOpening;
 import dev.tasuki.incident.IncidentView.OpenCall;
 import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.pager.PagerDutyIncidents;
 import dev.tasuki.pager.PagerDutyIncidents.User;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.policy.IncidentRights;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -54,8 +60,9 @@ public record ReadPageAnswers(
   public PageAnswers run(PagedCalls asked) {
     List<PageAnswers.Answered> answered = new ArrayList<>();
     List<String> notCounted = new ArrayList<>();
+    Map<String, RuntimeException> unread = new TreeMap<>();
     for (OpenCall call : asked.calls()) {
-      for (User user : users(asked, call)) {
+      for (User user : users(asked, call, unread)) {
         Optional<Person> person = person(user);
         if (person.isEmpty()) {
           notCounted.add(
@@ -70,22 +77,34 @@ public record ReadPageAnswers(
         }
       }
     }
+    if (answered.isEmpty() && notCounted.isEmpty() && !unread.isEmpty()) {
+      throw unread.values().iterator().next();
+    }
+    unread
+        .keySet()
+        .forEach(
+            pager ->
+                notCounted.add(
+                    "who has acknowledged in the system \"%s\" could not be read"
+                        .formatted(pager)));
     return new PageAnswers(answered, notCounted);
   }
 
-  private List<User> users(PagedCalls asked, OpenCall call) {
-    return pagers(asked.opening()).stream()
-        .map(pager -> new PagerDutyIncidents(systems.client(pager)))
-        .flatMap(
-            pager ->
-                IntStream.rangeClosed(Math.max(1, call.round() - LAST_ROUNDS + 1), call.round())
-                    .mapToObj(
-                        round ->
-                            IncidentNotice.callKey(
-                                asked.incident(), call.id(), round, CallWay.PAGER))
-                    .flatMap(key -> pager.answered(key, call.since().minus(SKEW)).stream()))
-        .distinct()
-        .toList();
+  /** A pager that cannot be read goes to {@code unread}, and hides no answer in another one. */
+  private Set<User> users(PagedCalls asked, OpenCall call, Map<String, RuntimeException> unread) {
+    Set<User> users = new LinkedHashSet<>();
+    for (NamedSystem system : pagers(asked.opening())) {
+      try {
+        PagerDutyIncidents pager = new PagerDutyIncidents(systems.client(system));
+        IntStream.rangeClosed(Math.max(1, call.round() - LAST_ROUNDS + 1), call.round())
+            .mapToObj(
+                round -> IncidentNotice.callKey(asked.incident(), call.id(), round, CallWay.PAGER))
+            .forEach(key -> users.addAll(pager.answered(key, call.since().minus(SKEW))));
+      } catch (SystemFailure | RunbookException e) {
+        unread.put(system.name(), e);
+      }
+    }
+    return users;
   }
 
   private List<NamedSystem> pagers(IncidentOpening opening) {

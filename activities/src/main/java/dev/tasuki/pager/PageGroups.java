@@ -16,12 +16,20 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Pages groups, each by its own routing key, through {@code POST /v2/enqueue} of PagerDuty's Events
@@ -67,20 +75,61 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     return PageRequest.class;
   }
 
+  /**
+   * Pages all groups at the same time, so that a pager that refuses or hangs delays no other.
+   *
+   * @throws RunbookException {@code TARGET_TRANSIENT}, with the result of each group, if another
+   *     attempt may reach one more
+   */
   @Override
   public Paged run(PageRequest request) {
-    List<String> paged = new ArrayList<>();
-    List<String> without = new ArrayList<>();
-    for (String group : request.groups()) {
-      Optional<String> key = keys.of(group);
-      if (key.isPresent()) {
-        send(group, body(key.get(), request));
-        paged.add(group);
-      } else {
-        without.add(group);
+    Map<String, CompletableFuture<Boolean>> pages = new LinkedHashMap<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (String group : request.groups()) {
+        pages.computeIfAbsent(
+            group,
+            _ ->
+                CompletableFuture.supplyAsync(
+                    () -> trigger(group, request.key(), request.summary()), threads));
       }
     }
-    return new Paged(paged, without);
+    List<String> paged = new ArrayList<>();
+    List<String> without = new ArrayList<>();
+    List<Paged.Failed> failed = new ArrayList<>();
+    boolean again = false;
+    for (var page : pages.entrySet()) {
+      try {
+        (page.getValue().join() ? paged : without).add(page.getKey());
+      } catch (CompletionException e) {
+        if (!(e.getCause() instanceof RunbookException cause)) {
+          throw e;
+        }
+        failed.add(new Paged.Failed(page.getKey(), String.valueOf(cause.getMessage())));
+        again |= cause.error().category().passing();
+      }
+    }
+    Paged result = new Paged(paged, without, failed);
+    if (again) {
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, report(result));
+    }
+    return result;
+  }
+
+  private static String report(Paged result) {
+    return Stream.of(
+            result.groups().stream().map(group -> "%s was paged".formatted(group)),
+            result.without().stream()
+                .map(group -> "%s has no pager in tasuki.yml".formatted(group)),
+            result.failed().stream().map(Paged.Failed::why))
+        .flatMap(Function.identity())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Pages one group; false if it has no pager. */
+  public boolean trigger(String group, String page, String summary) {
+    Optional<String> key = keys.of(group);
+    key.ifPresent(it -> send(group, body(it, page, summary)));
+    return key.isPresent();
   }
 
   /** Whether the group has a pager. */
@@ -137,16 +186,15 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     }
   }
 
-  private String body(String key, PageRequest request) {
+  private String body(String key, String page, String summary) {
     SortedMap<String, Object> payload = new TreeMap<>();
-    payload.put(
-        "summary", ShortText.of(Sentences.in(request.summary(), language), LONGEST_SUMMARY));
+    payload.put("summary", ShortText.of(Sentences.in(summary, language), LONGEST_SUMMARY));
     payload.put("source", "tasuki");
     payload.put("severity", "critical");
     SortedMap<String, Object> event = new TreeMap<>();
     event.put("routing_key", key);
     event.put("event_action", "trigger");
-    event.put("dedup_key", dedup(request.key()));
+    event.put("dedup_key", dedup(page));
     event.put("payload", payload);
     event.put("client", "Tasuki");
     return Json.write(event);

@@ -55,7 +55,7 @@ public final class IncidentPosts {
     for (String channel : channels) {
       try {
         post(delivery, channel, audience.slackUsers());
-        return told(audience);
+        return told(audience, outside(channel, audience.slackUsers()));
       } catch (SlackFailure e) {
         if (!e.channelUnusable()) {
           throw e;
@@ -80,11 +80,27 @@ public final class IncidentPosts {
     var _ = slack.post(place, messages.notice(delivery.view(), notice, users), metadata);
   }
 
-  private static IncidentTold told(Audience audience) {
+  /** The users whom a mention there does not reach, as far as the app may read its members. */
+  private List<String> outside(String channel, List<String> users) {
+    List<String> outside = new ArrayList<>();
+    if (!users.isEmpty() && !channel.equals(usual)) {
+      IncidentChannel.dispensable(
+          () -> {
+            List<String> inside = new SlackChannels(slack).members(channel);
+            users.stream().filter(user -> !inside.contains(user)).forEach(outside::add);
+          });
+    }
+    return outside;
+  }
+
+  private static IncidentTold told(Audience audience, List<String> outside) {
     List<String> reached = new ArrayList<>();
     List<String> missed = new ArrayList<>(audience.missed());
     for (Member member : audience.members()) {
-      if (member.slackUser().isPresent()) {
+      if (member.slackUser().filter(outside::contains).isPresent()) {
+        missed.add(
+            "%s could not be invited to the channel of the incident".formatted(member.name()));
+      } else if (member.slackUser().isPresent()) {
         reached.add(member.name());
       } else {
         missed.add("%s has no slack-user in tasuki.yml".formatted(member.name()));

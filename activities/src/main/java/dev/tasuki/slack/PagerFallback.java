@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,8 @@ final class PagerFallback {
 
   private final MessageContext around;
   private final InstantSource clock;
-  private final Cache<String, Paged> paged = CacheBuilder.newBuilder().maximumSize(10_000).build();
+  private final Cache<List<String>, Boolean> settled =
+      CacheBuilder.newBuilder().maximumSize(10_000).build();
 
   PagerFallback(MessageContext around, InstantSource clock) {
     this.around = around;
@@ -41,30 +43,40 @@ final class PagerFallback {
     RunView view = announcement.view();
     for (Need need : unposted(announcement)) {
       String key = announcement.run().firstRunId() + ":untold:" + need.key();
-      if (need.since().plus(PATIENCE).isBefore(clock.instant())
-          && paged.getIfPresent(key) == null) {
-        try {
-          paged.put(
-              key,
-              around
-                  .pager()
-                  .apply(
-                      restricted(
-                          new PageRequest(
-                              announcement.run(),
-                              key,
-                              need.groups(),
-                              texts.text(
-                                  "wait.untold", view.title(), view.target().name(), view.id())),
-                          announcement)));
-        } catch (RunbookException e) {
-          LOG.warn(
-              "nobody could be paged for {} either; it is tried again: {}",
-              view.id(),
-              e.getMessage());
-        }
+      if (need.since().plus(PATIENCE).isBefore(clock.instant())) {
+        String summary = texts.text("wait.untold", view.title(), view.target().name(), view.id());
+        page(
+            restricted(
+                new PageRequest(announcement.run(), key, need.groups(), summary), announcement));
       }
     }
+  }
+
+  /** A group whose pager has failed is paged again with the next announcement. */
+  private void page(PageRequest page) {
+    List<String> left =
+        page.groups().stream()
+            .filter(group -> settled.getIfPresent(List.of(page.key(), group)) == null)
+            .toList();
+    if (left.isEmpty()) {
+      return;
+    }
+    try {
+      Paged paged =
+          around.pager().apply(new PageRequest(page.run(), page.key(), left, page.summary()));
+      Stream.concat(paged.groups().stream(), paged.without().stream())
+          .forEach(group -> settled.put(List.of(page.key(), group), true));
+      paged.failed().forEach(failed -> warn(page, failed.sentence()));
+    } catch (RunbookException e) {
+      warn(page, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void warn(PageRequest page, String why) {
+    LOG.warn(
+        "not every group could be paged for {} either; it is tried again: {}",
+        page.run().workflowId(),
+        why);
   }
 
   /** A page names its run, so that of a restricted one goes to its own group instead. */

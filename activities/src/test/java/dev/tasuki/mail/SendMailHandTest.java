@@ -109,6 +109,12 @@ class SendMailHandTest {
                 RunbookError.TARGET_INVALID, SendMail.CONTRACT, to("ben", "gone@shop.test")))
         .contains("550 gone@");
     hands.fails(RunbookError.TARGET_TRANSIENT, SendMail.CONTRACT, to("ben", "full@shop.test"));
+    assertThat(
+            hands.fails(
+                RunbookError.TARGET_INVALID,
+                SendMail.CONTRACT,
+                to("full@shop.test", "gone@shop.test")))
+        .contains("452 full@", "550 gone@");
     hands.fails(
         RunbookError.FENCED, SendMail.CONTRACT, HandsOfYaml.attempt(to("ben")).refusedAfter(0));
     HandsOfYaml.of(YAML.formatted(box.port(), "tls: starttls"))

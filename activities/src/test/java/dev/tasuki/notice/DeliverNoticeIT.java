@@ -55,6 +55,8 @@ class DeliverNoticeIT {
               aiko: { mail: aiko@shop.test, phone: "+819012345678", language: ja }
               ben: { mail: ben@shop.test }
               chie: {}
+              ada: { mail: gone@shop.test }
+              abe: { mail: full@shop.test }
             groups: { "@sre": [aiko, ben, chie], "@csirt": [aiko], "@dev": [chie] }
           systems:
             relay: { kind: smtp, host: mail.test, port: %d, from: tasuki@shop.test, tls: none }
@@ -186,17 +188,30 @@ class DeliverNoticeIT {
   }
 
   @Test
-  void eachLanguageGetsOneMailThoughTheWorkerDies() {
+  void eachPersonGetsOneMailThoughTheWorkerDies() {
     dies = true;
     IncidentTold told = call(CallWay.MAIL, "@sre", "nobody");
     assertThat(box.taken)
         .extracting(Mailbox.Delivery::to)
-        .containsExactly(List.of("ben@shop.test"), List.of("aiko@shop.test"));
-    assertThat(box.taken.getFirst().data()).contains("INC-2026-0142 SEV3: Checkout fails");
+        .containsExactly(List.of("aiko@shop.test"), List.of("ben@shop.test"));
+    assertThat(box.taken.getLast().data()).contains("INC-2026-0142 SEV3: Checkout fails");
     assertThat(told.reached()).containsExactly("aiko", "ben");
     assertThat(told.missed())
         .containsExactly(
             "chie has no mail address in tasuki.yml", "nobody stands for nobody who can be told");
+  }
+
+  @Test
+  void anAddressThatIsRefusedForGoodOrForNowKeepsTheMailFromNobodyElse() {
+    IncidentTold told = call(CallWay.MAIL, "abe", "ada", "ben");
+    assertThat(box.taken)
+        .extracting(Mailbox.Delivery::to)
+        .containsExactly(List.of("ben@shop.test"));
+    assertThat(told.reached()).containsExactly("ben");
+    assertThat(told.missed())
+        .satisfiesExactly(
+            abe -> assertThat(abe).startsWith("abe was not reached").contains("452"),
+            ada -> assertThat(ada).startsWith("ada was not reached").contains("550"));
   }
 
   @Test
@@ -231,10 +246,15 @@ class DeliverNoticeIT {
     IncidentTold told = call(CallWay.PAGER, "@sre", "@dev", "@csirt");
     assertThat(told.reached()).containsExactly("@csirt");
     assertThat(told.missed()).hasSize(2).contains("@dev has no pager in tasuki.yml");
+    assertThat(told.again()).isFalse();
 
     paged.clear();
     refused.put("@sre", 503);
-    beforeSecondAttempt = refused::clear;
+    IncidentTold first = call(CallWay.PAGER, "@sre", "@csirt");
+    assertThat(first.reached()).containsExactly("@csirt");
+    assertThat(first.missed()).singleElement().asString().contains("@sre", "503");
+    assertThat(first.again()).isTrue();
+    refused.clear();
     assertThat(call(CallWay.PAGER, "@sre", "@csirt").reached()).containsExactly("@csirt", "@sre");
     assertThat(paged.getFirst()).startsWith("@csirt");
     assertThat(paged).allMatch(page -> page.contains("trigger INC-2026-0142:call-1:1:pager"));

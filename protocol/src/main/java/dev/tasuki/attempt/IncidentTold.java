@@ -8,11 +8,17 @@ import java.util.Optional;
  *
  * @param missed a line for each person or group that it could not reach, with the reason
  * @param acknowledgedBy the person who answered at once, by a key of the phone
+ * @param again whether some of those who were missed may be reached if it is sent again
  */
 public record IncidentTold(
-    List<String> reached, List<String> missed, Optional<String> acknowledgedBy) {
+    List<String> reached, List<String> missed, Optional<String> acknowledgedBy, boolean again) {
   public IncidentTold {
     reached = List.copyOf(reached);
     missed = List.copyOf(missed);
+  }
+
+  /** Of a notice that is not sent again. */
+  public IncidentTold(List<String> reached, List<String> missed, Optional<String> acknowledgedBy) {
+    this(reached, missed, acknowledgedBy, false);
   }
 }

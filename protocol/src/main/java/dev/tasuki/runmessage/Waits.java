@@ -71,8 +71,7 @@ public final class Waits {
                       announcement.run().firstRunId() + ":" + wait.key(),
                       behind,
                       messages.text("wait.page", view.title(), view.target().name(), view.id())));
-      return messages.text(
-          paged.without().isEmpty() ? "wait.escalated" : "wait.escalated.unpaged", called);
+      return messages.text(paged.complete() ? "wait.escalated" : "wait.escalated.unpaged", called);
     } catch (RunbookException e) {
       return messages.text("wait.escalated.unpaged", called);
     }

@@ -218,7 +218,7 @@ final class IncidentLanes {
               List.of(), List.of(refusal(e).orElse("no answer in time")), Optional.empty());
     }
     machine.told(notice, told, now());
-    return true;
+    return !told.again();
   }
 
   /** What a system refused for good; empty where it may go well later. */

@@ -97,17 +97,26 @@ public final class ReviewOfRun implements ReviewWorkflow {
       return;
     }
     try {
-      Workflow.newUntypedActivityStub(PAGING)
-          .execute(
-              ActivityNames.PAGE,
-              Paged.class,
-              new PageRequest(
-                  reference(gates.getFirst()),
-                  ReviewWorkflow.idOf(run) + ":" + days,
-                  restrictedTo().map(List::of).orElse(groups),
-                  gates.stream().anyMatch(gate -> gate.within().isPresent())
-                      ? messages.text("page.contained", run)
-                      : messages.text("page.break-glass", run, days)));
+      Paged paged =
+          Workflow.newUntypedActivityStub(PAGING)
+              .execute(
+                  ActivityNames.PAGE,
+                  Paged.class,
+                  new PageRequest(
+                      reference(gates.getFirst()),
+                      ReviewWorkflow.idOf(run) + ":" + days,
+                      restrictedTo().map(List::of).orElse(groups),
+                      gates.stream().anyMatch(gate -> gate.within().isPresent())
+                          ? messages.text("page.contained", run)
+                          : messages.text("page.break-glass", run, days)));
+      if (!paged.complete()) {
+        Workflow.getLogger(ReviewOfRun.class)
+            .warn(
+                "The reminder of the review of {} missed groups: without a pager {}, failed {}",
+                run,
+                paged.without(),
+                paged.failed().stream().map(Paged.Failed::sentence).toList());
+      }
     } catch (ActivityFailure e) {
       Workflow.getLogger(ReviewOfRun.class)
           .warn("The review of {} could not be called to mind: {}", run, e.getMessage());

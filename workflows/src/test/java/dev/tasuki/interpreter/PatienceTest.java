@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.PageRequest;
+import dev.tasuki.attempt.Paged;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.BreakGlass;
@@ -83,6 +84,20 @@ final class PatienceTest {
               assertThat(page.summary()).contains("Nobody answers: Replace it?", "prod-a");
             });
     world.approve(CHIEF).hasRan("drain").ended(RunState.DONE);
+  }
+
+  @Test
+  void eachGroupThatTheEscalationMissedIsNamed() {
+    World world =
+        drain(List.of("@dba", "@net", "@chiefs"), Optional.empty())
+            .pages(
+                new Paged(
+                    List.of("@chiefs"), List.of("@net"), List.of(new Paged.Failed("@dba", "400"))))
+            .pass(HALF_AN_HOUR);
+    assertThat(world.view().notes())
+        .containsExactly(
+            "No pager is configured for @net; whoever reads this, wake them.",
+            "@dba was not reached: 400");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter;
 
 import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.Canceller;
 import dev.tasuki.attempt.EvidenceReference;
 import dev.tasuki.attempt.GatePolicy;
@@ -159,6 +160,10 @@ abstract class ScriptedCalls<W> {
 
   W probes(String action, ProbeAnswer answer) {
     return reply(action + "/probe", new Reply.Says(answer));
+  }
+
+  W pages(Paged paged) {
+    return reply(ActivityNames.PAGE, new Reply.Says(paged));
   }
 
   W hangs(String activity) {

@@ -11,10 +11,13 @@ import dev.tasuki.attempt.IncidentDelivery;
 import dev.tasuki.attempt.IncidentPosted;
 import dev.tasuki.attempt.IncidentTold;
 import dev.tasuki.attempt.PageRequest;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incidentmessage.IncidentButtons;
+import dev.tasuki.json.Json;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.record.Occasion;
 import dev.tasuki.run.RunView;
@@ -38,7 +41,7 @@ class IncidentChannelTest {
   @AutoClose private final SlackFixture fixture;
   private final RecordingIncidents incident;
   private final SlackStandIn slack;
-  private final Addressees people;
+  private Addressees people;
   private SortedMap<String, String> messages = new TreeMap<>();
 
   IncidentChannelTest() throws IOException {
@@ -131,6 +134,26 @@ class IncidentChannelTest {
     incident.title = "Search fails";
     slack.faults().refuse("conversations.create", 1, "restricted_action");
     assertThat(card()).isEqualTo(SlackFixture.CHANNEL);
+  }
+
+  @Test
+  void whoCannotBeInvitedIsReportedAndTheOthersAreCalled() {
+    String channel = card();
+    People known = people.people();
+    SortedMap<String, Member> members = new TreeMap<>(known.members());
+    members.put(
+        "gone",
+        Json.read(
+            Json.write(people.person("bob")).replace(BOB, "U0GONE").replace("bob", "gone"),
+            Member.class));
+    people = new Addressees(new People(members, known.groups()), Locale.ENGLISH, fixture.clock);
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      IncidentTold told = call("one", "gone", "bob");
+      assertThat(told.reached()).containsExactly("bob");
+      assertThat(told.missed())
+          .containsExactly("gone could not be invited to the channel of the incident");
+    }
+    assertThat(slack.messages(channel)).hasSize(2);
   }
 
   @Test

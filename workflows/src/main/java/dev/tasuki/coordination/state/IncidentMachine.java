@@ -179,10 +179,15 @@ public final class IncidentMachine {
         .or(() -> all.stream().findFirst());
   }
 
-  /** What the log says already of the same way and the same people is not logged again. */
+  /**
+   * A notice that is to be sent again goes behind the others. What the log says already of the same
+   * way and the same people is not logged again.
+   */
   public void told(IncidentNotice notice, IncidentTold told, Instant now) {
     incident.now = now;
-    memory.outbox.remove(notice);
+    if (memory.outbox.remove(notice) && told.again()) {
+      memory.outbox.add(notice);
+    }
     if (notice.round() > 0 && notice.kind() != IncidentNotice.Kind.CALL_OVER) {
       logOnce(Kind.REACHED, notice.way(), String.join(", ", told.reached()));
       orders.calls.reached(notice, told.reached());

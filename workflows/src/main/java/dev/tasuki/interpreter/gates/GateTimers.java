@@ -110,6 +110,7 @@ final class GateTimers {
               + String.join(", ", paged.without())
               + "; whoever reads this, wake them.");
     }
+    paged.failed().forEach(failed -> run.note(failed.sentence()));
   }
 
   /** Nothing is waited for any more. */

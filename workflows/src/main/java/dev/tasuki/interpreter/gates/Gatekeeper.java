@@ -50,7 +50,7 @@ public final class Gatekeeper {
         Purpose.PAGE,
         Paged.class,
         (_, paged) -> timers.paged(paged),
-        (_, failure) -> run.note("Nobody could be paged: " + failure.message()));
+        (_, failure) -> run.note("Not every group was paged: " + failure.message()));
     on.call(Purpose.REVIEW, Object.class, (_, _) -> reviews.reviewAsked(), reviews::reviewFailed);
   }
 

@@ -315,4 +315,23 @@ final class CallsAndCommandTest {
       assertThatThrownBy(() -> night.say(RUN, command)).hasMessageContaining("only a person");
     }
   }
+
+  @Test
+  void aPageThatIsSentAgainIsLoggedAndLetsTheNextCallGoFirst() {
+    PlayedIncident incident = PlayedIncident.openedBy(HANAKO, SEV2);
+    incident.down.add(CallWay.PAGER);
+    incident.say(HANAKO, new IncidentCommand.Call("@dba", ""));
+    incident.say(HANAKO, new IncidentCommand.Call("@csirt", ""));
+    IncidentMachine machine = incident.machine();
+    IncidentNotice first = machine.unsent(CallWay.PAGER).orElseThrow();
+    machine.told(
+        first,
+        new IncidentTold(List.of(), List.of("@dba is throttled"), Optional.empty(), true),
+        incident.now);
+    assertThat(incident.log()).anyMatch(line -> line.contains("@dba is throttled"));
+    incident.down.clear();
+    incident.sent.clear();
+    incident.passMinutes(0);
+    assertThat(incident.sent).containsExactly("0 pager call @csirt", "0 pager call @dba");
+  }
 }
