@@ -277,7 +277,7 @@ public final class RunMessage {
       case HELD, PAUSED -> "‖";
       case UNDOING -> "↶";
       case DONE, NO_ACTION, HANDED_OVER -> "●";
-      case REFUSED, FAILED, DENIED, ABORTED -> "✕";
+      case REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> "✕";
     };
   }
 

@@ -16,7 +16,11 @@ public enum RunState {
   REFUSED("refused"),
   FAILED("failed"),
   DENIED("denied"),
-  ABORTED("aborted");
+  ABORTED("aborted"),
+  /** Somebody ended it in Temporal, at once and without any undo. */
+  TERMINATED("terminated"),
+  /** Temporal ended it at the time limit of its workflow. */
+  TIMED_OUT("timed-out");
 
   private final String word;
 
@@ -32,8 +36,14 @@ public enum RunState {
   public boolean ended() {
     return switch (this) {
       case RUNNING, WAITING, HELD, PAUSED, UNDOING -> false;
-      case DONE, NO_ACTION, HANDED_OVER, REFUSED, FAILED, DENIED, ABORTED -> true;
+      case DONE, NO_ACTION, HANDED_OVER, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT ->
+          true;
     };
+  }
+
+  /** Whether it is an end that a run comes to by itself, and not one that Temporal imposes. */
+  public boolean outcome() {
+    return ended() && this != TERMINATED && this != TIMED_OUT;
   }
 
   /** Whether the run came to an end that nobody has to look at: exit code 0. */

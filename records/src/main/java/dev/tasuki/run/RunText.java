@@ -315,7 +315,7 @@ public final class RunText {
       case RUNNING, UNDOING -> TerminalColour.BUSY;
       case WAITING, PAUSED -> TerminalColour.WAITING;
       case DONE, NO_ACTION, HANDED_OVER -> TerminalColour.GOOD;
-      case HELD, REFUSED, FAILED, DENIED, ABORTED -> TerminalColour.BAD;
+      case HELD, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> TerminalColour.BAD;
     };
   }
 

@@ -30,7 +30,7 @@ final class ExpectationsParser {
   Expectations read() {
     SortedMap<String, RunState> outcomes = new TreeMap<>();
     Arrays.stream(RunState.values())
-        .filter(RunState::ended)
+        .filter(RunState::outcome)
         .forEach(state -> outcomes.put(state.word(), state));
     Predicate<StepPath> undoing = path -> path.role() == StepPath.Role.UNDO;
     Expectations expect =

@@ -125,7 +125,7 @@ final class TrialSchema {
                 word(
                     "How it ended.",
                     Arrays.stream(RunState.values())
-                        .filter(RunState::ended)
+                        .filter(RunState::outcome)
                         .map(RunState::word)
                         .toList()),
             "ran", steps("Changes that succeeded, in order."),

@@ -3,8 +3,11 @@ package dev.tasuki.starter;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.journal.store.Journals;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.ClosedRuns;
+import dev.tasuki.starter.run.JournaledAttempts;
 import dev.tasuki.starter.run.SearchableNamespace;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflow.NamespaceAttributes;
@@ -62,8 +65,20 @@ final class TemporalBeans {
   }
 
   @Singleton
-  TemporalRuns runs(WorkflowClient client, @Named(DEADLINES) ScheduledExecutorService deadlines) {
-    return new TemporalRuns(client, deadlines, DECISION);
+  TemporalRuns runs(
+      WorkflowClient client,
+      @Named(DEADLINES) ScheduledExecutorService deadlines,
+      HistoryProtection protection,
+      TasukiConfiguration configuration,
+      Secrets secrets) {
+    JournaledAttempts journal =
+        new JournaledAttempts(
+            configuration.journal().map(at -> () -> Journals.store(at.location(), secrets)));
+    return new TemporalRuns(
+        client,
+        deadlines,
+        DECISION,
+        new ClosedRuns(client, journal, protection.workerInterceptors()));
   }
 
   @Singleton

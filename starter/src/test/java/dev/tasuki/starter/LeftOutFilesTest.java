@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.memory.MemoryWorkflow;
+import dev.tasuki.starter.run.ClosedRuns;
+import dev.tasuki.starter.run.JournaledAttempts;
 import dev.tasuki.starter.run.LeftOutFiles;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.TemporalRuns;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +24,12 @@ final class LeftOutFilesTest {
   void peopleAreToldInChatOfAFileThatIsLeftOut() {
     try (StarterFixture starter = StarterFixture.withWorker();
         ScheduledThreadPoolExecutor deadlines = new ScheduledThreadPoolExecutor(1)) {
-      TemporalRuns temporal = new TemporalRuns(starter.client, deadlines, Duration.ofSeconds(5));
+      TemporalRuns temporal =
+          new TemporalRuns(
+              starter.client,
+              deadlines,
+              Duration.ofSeconds(5),
+              new ClosedRuns(starter.client, new JournaledAttempts(Optional.empty())));
       Memories memories = new Memories(starter.client, temporal, true, System::nanoTime);
       String id =
           MemoryWorkflow.idOf(

@@ -53,6 +53,7 @@ public final class Sentences {
                 "coordination",
                 "sandbox",
                 "histories",
+                "causes",
                 "awsactions",
                 "alerts",
                 "workloads",

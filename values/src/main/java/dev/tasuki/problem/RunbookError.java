@@ -194,6 +194,10 @@ public enum RunbookError {
   PORT_TAKEN("TSK505", UNREACHABLE, "A port that is needed is taken."),
   PAYLOAD_UNREACHABLE(
       "TSK506", UNREACHABLE, "The payload store cannot be reached, or lacks a value."),
+  TASK_FAILS(
+      "TSK509",
+      UNREACHABLE,
+      "A worker takes the run's workflow task and fails it again and again."),
   JOURNAL_UNREACHABLE(
       "TSK520", UNREACHABLE, "The journal cannot be written or read; changes wait for it."),
   JOURNAL_DAMAGED("TSK521", REFUSED, "The journal or an evidence bundle is not as it was written."),

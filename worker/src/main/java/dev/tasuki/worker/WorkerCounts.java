@@ -27,7 +27,7 @@ final class WorkerCounts implements RunWatcher {
         .distinct()
         .forEach(this::unknown);
     for (RunState state : RunState.values()) {
-      if (state.ended()) {
+      if (state.outcome()) {
         over(state);
       }
     }

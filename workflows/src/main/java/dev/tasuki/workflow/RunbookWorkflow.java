@@ -20,6 +20,7 @@ import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.switches.SwitchesWorkflow;
 import io.temporal.common.converter.EncodedValues;
@@ -41,7 +42,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Every run: the workflow type is the runbook's id. A shell only; what happens next is decided by
@@ -129,6 +132,30 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                 run -> new RunJournal(journal, verifier, run),
                 language,
                 zone),
+        WorkflowImplementationOptions.getDefaultInstance());
+  }
+
+  /**
+   * Makes a worker replay runs, without keys and without a journal.
+   *
+   * @param views is given, for each run, how to look at it once the replay is over
+   */
+  static void registerForReplay(Worker worker, Consumer<Supplier<RunView>> views) {
+    Verifier none = new Verifier(new TreeMap<>());
+    worker.registerWorkflowImplementationFactory(
+        RunbookWorkflow.class,
+        arguments -> {
+          RunbookWorkflow run =
+              new RunbookWorkflow(
+                  arguments,
+                  new Signatures(none, Journal.NONE),
+                  RunWatcher.NOBODY,
+                  started -> new RunJournal(Journal.NONE, none, started),
+                  Locale.ENGLISH,
+                  ZoneOffset.UTC);
+          views.accept(() -> run.started.noted(run.interpreter().view()));
+          return run;
+        },
         WorkflowImplementationOptions.getDefaultInstance());
   }
 

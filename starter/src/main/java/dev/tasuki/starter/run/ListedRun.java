@@ -163,13 +163,22 @@ record ListedRun(WorkflowExecutionMetadata run) {
   String state() {
     String said = said(RunMemo.STATE, RunAttributes.RUN_STATE).orElse(RunState.RUNNING.word());
     return switch (run.getStatus()) {
-      case WORKFLOW_EXECUTION_STATUS_TERMINATED -> "terminated";
-      case WORKFLOW_EXECUTION_STATUS_TIMED_OUT -> "timed-out";
+      case WORKFLOW_EXECUTION_STATUS_TERMINATED -> RunState.TERMINATED.word();
+      case WORKFLOW_EXECUTION_STATUS_TIMED_OUT -> RunState.TIMED_OUT.word();
       case WORKFLOW_EXECUTION_STATUS_CANCELED -> over(said, RunState.ABORTED);
       case WORKFLOW_EXECUTION_STATUS_FAILED -> over(said, RunState.FAILED);
       case WORKFLOW_EXECUTION_STATUS_COMPLETED -> over(said, RunState.DONE);
       default -> said;
     };
+  }
+
+  /** Of a run that Temporal has closed. */
+  RunState closedAs() {
+    String word = state();
+    return Arrays.stream(RunState.values())
+        .filter(state -> state.ended() && state.word().equals(word))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String over(String said, RunState otherwise) {

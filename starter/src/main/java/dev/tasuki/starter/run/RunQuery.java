@@ -71,6 +71,13 @@ record RunQuery(NamespaceAttributes found, String text) {
   }
 
   RunQuery in(RunState state) {
+    if (state.ended() && !state.outcome()) {
+      // No attribute says these: the run had no time to write one.
+      return and(
+          state == RunState.TERMINATED
+              ? "ExecutionStatus = 'Terminated'"
+              : "ExecutionStatus = 'TimedOut'");
+    }
     return perhaps(RunTags.tag(state), RunAttributes.RUN_STATE, state.word());
   }
 

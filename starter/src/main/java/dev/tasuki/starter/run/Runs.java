@@ -244,10 +244,7 @@ public final class Runs {
     viewers.check(person, id);
     RunView view;
     try {
-      view =
-          RunLocks.live(
-              LiveProgress.in(temporal.view(id), temporal.attempts(id), temporal.data(id)),
-              temporal);
+      view = RunLocks.live(temporal.view(id), temporal);
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NO_WORKER) {
         throw e;

@@ -16,6 +16,15 @@ import java.util.regex.Pattern;
 public final class TemporalFailures {
   private static final Pattern REFUSAL = Pattern.compile("(TSK[0-9]{3}): (.*)", Pattern.DOTALL);
 
+  /** As a worker's failure names the journal or the payload store, also inside a stack trace. */
+  private static final Pattern STORE =
+      Pattern.compile(
+          "(%s|%s): ([^\n]+)"
+              .formatted(
+                  RunbookError.JOURNAL_UNREACHABLE.id(), RunbookError.PAYLOAD_UNREACHABLE.id()));
+
+  private static final int LONGEST = 600;
+
   private TemporalFailures() {}
 
   /** A failure of a call that needs no worker. */
@@ -32,12 +41,37 @@ public final class TemporalFailures {
 
   /** A failure of a call that a worker answers. */
   static RunbookException ofWorker(RuntimeException failure, String run, String unanswered) {
-    Optional<RunbookException> known = ofCall(failure, run);
+    Optional<RunbookException> known = reported(failure).or(() -> ofCall(failure, run));
     return known.orElseGet(
         () ->
             status(failure).filter(code -> code == Status.Code.UNAVAILABLE).isPresent()
                 ? ofServer(failure, run)
                 : new RunbookException(RunbookError.NO_WORKER, unanswered, failure));
+  }
+
+  /** What kept a worker from replaying or running a workflow, if it was a store or a key. */
+  static Optional<RunbookException> reported(Throwable failure) {
+    for (Throwable at = failure; at != null; at = at.getCause()) {
+      Matcher matcher = STORE.matcher(message(at));
+      if (matcher.find()) {
+        String why = Bounded.line(matcher.group(2), LONGEST);
+        return RunbookError.byId(matcher.group(1))
+            .map(error -> new RunbookException(error, why, failure));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The deepest message of a failure that a history holds, as one bounded line. */
+  static String text(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? Bounded.line(message(failure), LONGEST) : text(cause);
+  }
+
+  private static String message(Throwable failure) {
+    return failure instanceof ApplicationFailure reported
+        ? reported.getOriginalMessage()
+        : String.valueOf(failure.getMessage());
   }
 
   /** What a validator or handler refused, in its own words. */

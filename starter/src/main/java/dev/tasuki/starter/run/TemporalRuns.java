@@ -15,7 +15,6 @@ import dev.tasuki.workflow.RunInput;
 import dev.tasuki.workflow.RunOperations;
 import io.grpc.Context;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
-import io.temporal.api.workflow.v1.PendingActivityInfo;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
@@ -37,6 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The only place that calls Temporal. No call pins a run id. */
 public final class TemporalRuns {
@@ -50,6 +51,7 @@ public final class TemporalRuns {
   /** Runs that a list passes over, at most, since its reader may not view them. */
   private static final long HIDDEN = 20_000;
 
+  private static final Logger LOG = LoggerFactory.getLogger(TemporalRuns.class);
   private static final int LANES = 1_024;
   private static final Duration QUEUE = Duration.ofSeconds(30);
 
@@ -57,15 +59,22 @@ public final class TemporalRuns {
   private final WorkflowClient client;
   private final ScheduledExecutorService deadlines;
   private final Duration patience;
+  private final ClosedRuns closed;
+  private final FailedTasks failedTasks;
 
   /**
    * @param patience how long a decision waits for a worker
    */
   public TemporalRuns(
-      WorkflowClient client, ScheduledExecutorService deadlines, Duration patience) {
+      WorkflowClient client,
+      ScheduledExecutorService deadlines,
+      Duration patience,
+      ClosedRuns closed) {
     this.client = client;
     this.deadlines = deadlines;
     this.patience = patience;
+    this.closed = closed;
+    this.failedTasks = new FailedTasks(client);
   }
 
   /** Starts a run; false if Temporal has a run of this id already, open or closed. */
@@ -151,16 +160,11 @@ public final class TemporalRuns {
   }
 
   /** Reads what was written for this run. */
-  DataConverter data(String id) {
+  private DataConverter data(String id) {
     return client
         .getOptions()
         .getDataConverter()
         .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id));
-  }
-
-  /** The activities that are under way. */
-  List<PendingActivityInfo> attempts(String id) {
-    return describe(id).getRawDescription().getPendingActivitiesList();
   }
 
   /** What visibility knows, in its own order; at most {@code limit}. */
@@ -215,7 +219,64 @@ public final class TemporalRuns {
     }
   }
 
+  /**
+   * How a run stands. One that is over needs no worker.
+   *
+   * @throws RunbookException {@code RUN_UNKNOWN}, {@code NO_WORKER}; or why a worker cannot go on
+   *     with it: {@code JOURNAL_UNREACHABLE}, {@code PAYLOAD_UNREACHABLE}, {@code TASK_FAILS}
+   */
   public RunView view(String id) {
+    WorkflowExecutionDescription run = describe(id);
+    return switch (run.getStatus()) {
+      case WORKFLOW_EXECUTION_STATUS_TERMINATED, WORKFLOW_EXECUTION_STATUS_TIMED_OUT ->
+          closed.view(run);
+      case WORKFLOW_EXECUTION_STATUS_COMPLETED,
+          WORKFLOW_EXECUTION_STATUS_FAILED,
+          WORKFLOW_EXECUTION_STATUS_CANCELED ->
+          ofEnded(id, run);
+      default -> ofOpen(id, run);
+    };
+  }
+
+  /** A worker is asked first: it may be of a newer release, whose histories only it replays. */
+  private RunView ofEnded(String id, WorkflowExecutionDescription run) {
+    RunView last;
+    try {
+      last = ask(id);
+    } catch (RunbookException unanswered) {
+      LOG.debug("no worker shows {}, so its history is replayed here", id, unanswered);
+      return closed.view(run);
+    }
+    return closed.ended(run, last);
+  }
+
+  private RunView ofOpen(String id, WorkflowExecutionDescription run) {
+    Optional<RunbookException> stalled =
+        FailedTasks.repeats(run) ? failedTasks.cause(run) : Optional.empty();
+    if (stalled.isPresent()) {
+      throw stalled.get();
+    }
+    try {
+      return LiveProgress.in(ask(id), run.getRawDescription().getPendingActivitiesList(), data(id));
+    } catch (RunbookException e) {
+      throw causeOf(e, id).orElse(e);
+    }
+  }
+
+  /** Why a workflow did not answer, if its history says that a worker cannot go on with it. */
+  private Optional<RunbookException> causeOf(RunbookException unanswered, String id) {
+    if (unanswered.error() != RunbookError.NO_WORKER || Context.current().isCancelled()) {
+      return Optional.empty();
+    }
+    try {
+      return failedTasks.cause(describe(id));
+    } catch (RunbookException e) {
+      unanswered.addSuppressed(e);
+      return Optional.empty();
+    }
+  }
+
+  private RunView ask(String id) {
     try {
       return client.newUntypedWorkflowStub(id).query(RunOperations.VIEW, RunView.class);
     } catch (RuntimeException e) {
@@ -337,6 +398,14 @@ public final class TemporalRuns {
           "the run is over; tasuki show " + id + " says how it ended",
           failure);
     }
-    return error;
+    // The code stays: callers tell by it that what was sent may still count.
+    return causeOf(error, id)
+        .map(
+            cause ->
+                new RunbookException(
+                    RunbookError.NO_WORKER,
+                    "not confirmed, and it may still count: %s".formatted(cause.getMessage()),
+                    failure))
+        .orElse(error);
   }
 }

@@ -639,7 +639,7 @@ components:
           items: { type: string }
     RunState:
       type: string
-      enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted]
+      enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted, terminated, timed-out]
     SwitchRequest:
       type: object
       additionalProperties: false
@@ -954,7 +954,7 @@ components:
         ended: { type: string, format: date-time }
     RunStateChange:
       type: object
-      description: The body of a call-back, signed as Standard Webhooks says. The state is a RunState, or terminated.
+      description: The body of a call-back, signed as Standard Webhooks says. The state is a RunState.
       required: [run, runbook, target, mode, state, sequence, at, ended, links]
       properties:
         run: { type: string }

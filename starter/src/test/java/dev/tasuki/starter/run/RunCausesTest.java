@@ -9,6 +9,7 @@ import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,7 +39,12 @@ final class RunCausesTest {
       }
       RunCauses causes =
           new RunCauses(
-              new TemporalRuns(temporal.getWorkflowClient(), deadlines, Duration.ofSeconds(10)),
+              new TemporalRuns(
+                  temporal.getWorkflowClient(),
+                  deadlines,
+                  Duration.ofSeconds(10),
+                  new ClosedRuns(
+                      temporal.getWorkflowClient(), new JournaledAttempts(Optional.empty()))),
               System::nanoTime);
 
       assertThat(

@@ -1,0 +1,107 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunView;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.workflow.RunReplay;
+import io.temporal.api.enums.v1.HistoryEventFilterType;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.api.history.v1.WorkflowExecutionTerminatedEventAttributes;
+import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionDescription;
+import io.temporal.common.interceptors.WorkerInterceptor;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Shows a run that Temporal has closed, without a worker. */
+public final class ClosedRuns {
+  private final WorkflowClient client;
+  private final RunReplay replay;
+  private final JournaledAttempts journal;
+
+  /**
+   * For the runs that this client can read.
+   *
+   * @param interceptors those of the workers
+   */
+  public ClosedRuns(
+      WorkflowClient client, JournaledAttempts journal, WorkerInterceptor... interceptors) {
+    this.client = client;
+    this.replay = new RunReplay(client, interceptors);
+    this.journal = journal;
+  }
+
+  /**
+   * From its history.
+   *
+   * @throws RunbookException {@code PAYLOAD_UNREACHABLE}, {@code TEMPORAL_UNREACHABLE}, {@code
+   *     INTERNAL_ERROR} where the history does not replay
+   */
+  RunView view(WorkflowExecutionDescription run) {
+    ListedRun listed = new ListedRun(run);
+    try {
+      return ended(run, replay.lastView(listed.id()));
+    } catch (RuntimeException e) {
+      throw TemporalFailures.reported(e)
+          .orElseGet(
+              () ->
+                  e instanceof RunbookException || TemporalFailures.status(e).isPresent()
+                      ? TemporalFailures.ofServer(e, listed.id())
+                      : new RunbookException(
+                          RunbookError.INTERNAL_ERROR,
+                          "the run is over (%s), and this starter cannot replay its history, so what it changed is not known here; see the starter's log, and tasuki audit --run %s"
+                              .formatted(listed.state(), Bounded.line(listed.id(), 200)),
+                          e));
+    }
+  }
+
+  /** The view as it is if the run came to its own end; otherwise with the end that Temporal has. */
+  RunView ended(WorkflowExecutionDescription run, RunView last) {
+    if (last.state().ended()) {
+      return last;
+    }
+    Instant at = Objects.requireNonNull(run.getCloseTime());
+    return new InterruptedRun(last, journal.ofUncertain(last, at))
+        .ended(new ListedRun(run).closedAs(), at, how(closing(run)));
+  }
+
+  private HistoryEvent closing(WorkflowExecutionDescription run) {
+    return client
+        .getWorkflowServiceStubs()
+        .blockingStub()
+        .getWorkflowExecutionHistory(
+            GetWorkflowExecutionHistoryRequest.newBuilder()
+                .setNamespace(client.getOptions().getNamespace())
+                .setExecution(run.getExecution())
+                .setHistoryEventFilterType(
+                    HistoryEventFilterType.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)
+                .build())
+        .getHistory()
+        .getEventsList()
+        .getLast();
+  }
+
+  private String how(HistoryEvent closing) {
+    if (closing.hasWorkflowExecutionTerminatedEventAttributes()) {
+      WorkflowExecutionTerminatedEventAttributes by =
+          closing.getWorkflowExecutionTerminatedEventAttributes();
+      String who = by.getIdentity().isBlank() ? "?" : Bounded.line(by.getIdentity(), 100);
+      return by.getReason().isBlank()
+          ? "Terminated in Temporal by %s".formatted(who)
+          : "Terminated in Temporal by %s: %s".formatted(who, Bounded.line(by.getReason(), 300));
+    }
+    if (closing.hasWorkflowExecutionFailedEventAttributes()) {
+      return TemporalFailures.text(
+          client
+              .getOptions()
+              .getDataConverter()
+              .failureToException(
+                  closing.getWorkflowExecutionFailedEventAttributes().getFailure()));
+    }
+    return closing.hasWorkflowExecutionTimedOutEventAttributes()
+        ? "Temporal ended the run at the time limit of its workflow"
+        : "Temporal closed the run before its last step";
+  }
+}

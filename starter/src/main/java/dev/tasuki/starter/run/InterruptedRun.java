@@ -1,0 +1,127 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.run.CleanUp;
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.run.RunView.Change;
+import dev.tasuki.run.StepState;
+import dev.tasuki.run.StepView;
+import dev.tasuki.run.UndoState;
+import dev.tasuki.starter.text.Bounded;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A run that was ended from outside: nobody is asked any more, nothing is undone, and what was
+ * under way is unknown unless the journal has its outcome.
+ *
+ * @param last how it stood before
+ */
+record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
+  private static final int LONGEST_LIST = 500;
+
+  RunView ended(RunState state, Instant at, String how) {
+    List<Change> changes = last.changes().stream().map(this::change).toList();
+    return new RunView(
+        last.id(),
+        last.firstRunId(),
+        last.runbook(),
+        last.title(),
+        last.definitionDigest(),
+        last.target(),
+        last.requester(),
+        last.mode(),
+        last.reason(),
+        last.parameters(),
+        last.alert(),
+        last.started(),
+        Optional.of(at),
+        state,
+        wrong(how, changes),
+        changes,
+        state.word() + ": " + how,
+        List.of(),
+        List.of(),
+        last.steps().stream().map(step -> step(step, at)).toList(),
+        Stream.concat(journal.notes().stream(), last.notes().stream()).toList(),
+        List.of(),
+        List.of(),
+        last.evidence(),
+        last.proposals(),
+        last.outputs(),
+        last.bundle(),
+        last.answers());
+  }
+
+  /** An undo that was cut short counts as failed: somebody has to finish it. */
+  private Change change(Change change) {
+    return new Change(
+        change.path(),
+        change.action(),
+        change.what(),
+        change.certain() || journal.changed().contains(change.path()),
+        change.undo() == UndoState.RUNNING ? UndoState.DEBT : change.undo(),
+        change.approvedBy(),
+        change.at(),
+        change.cleanUp());
+  }
+
+  private String wrong(String how, List<Change> changes) {
+    List<Change> left =
+        changes.stream()
+            .filter(change -> change.undo() != UndoState.UNDONE)
+            .filter(change -> change.cleanUp().filter(CleanUp::done).isEmpty())
+            .toList();
+    List<String> parts = new ArrayList<>(List.of(how));
+    paths(left, true).map("Left changed, and not undone: %s"::formatted).ifPresent(parts::add);
+    paths(left, false)
+        .map("Not known whether it happened, so check the target: %s"::formatted)
+        .ifPresent(parts::add);
+    if (!last.wrong().isEmpty()) {
+      parts.add(last.wrong());
+    }
+    return String.join(" · ", parts);
+  }
+
+  private static Optional<String> paths(List<Change> changes, boolean certain) {
+    List<String> paths =
+        changes.stream().filter(change -> change.certain() == certain).map(Change::path).toList();
+    return paths.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Bounded.line(String.join(", ", paths), LONGEST_LIST));
+  }
+
+  private StepView step(StepView step, Instant at) {
+    StepState state = state(step);
+    boolean cutShort = step.state() == StepState.RUNNING || step.state() == StepState.WAITING;
+    return new StepView(
+        step.path(),
+        step.depth(),
+        step.kind(),
+        step.title(),
+        step.action(),
+        state,
+        cutShort && !step.kind().equals("run") ? "" : step.detail(),
+        step.attempts(),
+        step.started(),
+        step.ended().or(() -> step.started().map(_ -> at)));
+  }
+
+  private StepState state(StepView step) {
+    if (journal.changed().contains(step.path())) {
+      return StepState.DONE;
+    }
+    boolean uncertain =
+        last.changes().stream().anyMatch(it -> !it.certain() && it.path().equals(step.path()));
+    return switch (step.state()) {
+      case RUNNING -> StepState.UNKNOWN;
+      case WAITING -> uncertain ? StepState.UNKNOWN : StepState.NOT_RUN;
+      case HELD -> uncertain ? StepState.UNKNOWN : StepState.FAILED;
+      case PENDING -> StepState.NOT_RUN;
+      case DONE, SKIPPED, FAILED, TIMED_OUT, DENIED, UNKNOWN, NOT_RUN -> step.state();
+    };
+  }
+}
