@@ -22,28 +22,39 @@ import java.util.TreeSet;
  */
 final class Environments {
   static final String PRODUCTION = "production";
+  static final String FREEZES = "freezes";
   private static final List<String> USUAL = List.of(PRODUCTION, "staging", "development", "test");
   private static final String LISTS = "environments";
 
   private final SortedSet<String> known = new TreeSet<>(USUAL);
   private final List<Scalar> named = new ArrayList<>();
+
+  /** Those that freezes name; {@link #named} has those of all other rules. */
+  private final List<Scalar> frozen = new ArrayList<>();
+
   private final SortedSet<String> used = new TreeSet<>();
 
   private Environments() {}
 
   static Environments of(YamlNode root) {
     Environments environments = new Environments();
-    environments.learn(root, false);
+    environments.learn(root, false, false);
     return environments;
   }
 
-  private void learn(YamlNode node, boolean inList) {
+  private void learn(YamlNode node, boolean inList, boolean inFreeze) {
     switch (node) {
       case Mapping map ->
-          map.entries().forEach(entry -> learn(entry.value(), entry.name().equals(LISTS)));
-      case Listing list -> list.items().forEach(item -> learn(item, inList));
+          map.entries()
+              .forEach(
+                  entry ->
+                      learn(
+                          entry.value(),
+                          entry.name().equals(LISTS),
+                          inFreeze || entry.name().equals(FREEZES)));
+      case Listing list -> list.items().forEach(item -> learn(item, inList, inFreeze));
       case Scalar scalar when inList -> {
-        named.add(scalar);
+        (inFreeze ? frozen : named).add(scalar);
         known.add(scalar.text());
       }
       case Scalar _, YamlNode.Nothing _ -> {}
@@ -57,27 +68,38 @@ final class Environments {
         written.filter(scalar -> !isKnown(scalar, place)).isPresent()
             ? PRODUCTION
             : written.map(Scalar::text).orElse(PRODUCTION);
-    used.add(environment);
+    use(environment);
     return environment;
   }
 
-  /** A rule for an environment in which nothing is holds nowhere, once all places are read. */
+  /** Some place is in this environment. */
+  void use(String environment) {
+    used.add(environment);
+  }
+
+  /**
+   * A rule for an environment in which nothing is holds nowhere, once all places are read. Rules
+   * other than freezes may provide for the usual ones.
+   */
   void check(Problems problems) {
-    for (Scalar scalar : named) {
-      if (!used.contains(scalar.text()) && !USUAL.contains(scalar.text())) {
-        SortedSet<String> others = new TreeSet<>(USUAL);
-        others.addAll(used);
-        problems.add(
-            Problem.warning(
-                    RunbookError.CONFIGURATION_INVALID,
-                    scalar.place(),
-                    "no cluster or account is in the environment \"%s\", so that this holds nowhere"
-                        .formatted(scalar.text()))
-                .withHint(
-                    NearestName.of(scalar.text(), others)
-                        .map("did you mean \"%s\"?"::formatted)
-                        .orElse("they are in: " + String.join(", ", used))));
-      }
+    SortedSet<String> usualOrUsed = new TreeSet<>(USUAL);
+    usualOrUsed.addAll(used);
+    named.forEach(scalar -> check(scalar, usualOrUsed, problems));
+    frozen.forEach(scalar -> check(scalar, used.isEmpty() ? usualOrUsed : used, problems));
+  }
+
+  private void check(Scalar scalar, SortedSet<String> expected, Problems problems) {
+    if (!expected.contains(scalar.text())) {
+      problems.add(
+          Problem.warning(
+                  RunbookError.CONFIGURATION_INVALID,
+                  scalar.place(),
+                  "no cluster or account is in the environment \"%s\", so that this holds nowhere"
+                      .formatted(scalar.text()))
+              .withHint(
+                  NearestName.of(scalar.text(), expected)
+                      .map("did you mean \"%s\"?"::formatted)
+                      .orElse("they are in: " + String.join(", ", used))));
     }
   }
 

@@ -25,9 +25,18 @@ final class FreezesReader {
   }
 
   static Freeze freeze(String name, Binder in) {
+    return freeze(name, in.has("days") ? weekly(in) : once(in), in);
+  }
+
+  /** One that a user declares, which needs no times. */
+  static Freeze untilLifted(String name, Binder in) {
+    return freeze(name, new Freeze.Once(Instant.MIN, Instant.MAX), in);
+  }
+
+  private static Freeze freeze(String name, Freeze.When when, Binder in) {
     return new Freeze(
         name,
-        in.has("days") ? weekly(in) : once(in),
+        when,
         in.values("targets", Kind.TARGET),
         in.texts("environments"),
         in.values("approvers", Kind.GROUP),

@@ -3,7 +3,9 @@ package dev.tasuki.configuration;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.record.Target;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The configured clusters and accounts, as runs see them. */
 public final class TargetLookup {
@@ -18,6 +20,14 @@ public final class TargetLookup {
     return Optional.ofNullable(configuration.clusters().get(name))
         .map(this::of)
         .or(() -> account(name).map(this::of));
+  }
+
+  /** Every cluster, then every account. */
+  public List<Target> all() {
+    return Stream.concat(
+            configuration.clusters().values().stream().map(this::of),
+            configuration.accounts().values().stream().map(this::of))
+        .toList();
   }
 
   public Target of(Cluster cluster) {

@@ -95,7 +95,8 @@ public record Switchboard(
   }
 
   /**
-   * Whether an order counts.
+   * Whether an order counts. A refusal says nothing about pauses of runs, since the board does not
+   * know who may view them.
    *
    * @throws RunbookException saying what is wrong with it
    */
@@ -132,7 +133,10 @@ public record Switchboard(
     }
     if (open.filter(line -> line.resumes().isEmpty()).isPresent()) {
       throw new RunbookException(
-          RunbookError.SWITCH_REFUSED, shown(open.get()).inWords() + ". Nothing was changed.");
+          RunbookError.SWITCH_REFUSED,
+          order.scope() == SwitchScope.RUN
+              ? "the run is paused already; tasuki freezes says by whom and why"
+              : shown(open.get()).inWords() + ". Nothing was changed.");
     }
     if (paused().size() >= PAUSED) {
       throw new RunbookException(
@@ -144,15 +148,13 @@ public record Switchboard(
 
   private void checkResume(SwitchRecord order, Optional<PauseEntry> open) {
     if (open.isEmpty()) {
-      List<String> paused = paused().stream().map(Pause::inWords).toList();
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
-          "%s is not paused; %s"
+          "%s is not paused; tasuki freezes lists what is"
               .formatted(
                   order.scope() == SwitchScope.EVERYTHING
                       ? "everything"
-                      : order.scope().word() + " \"" + order.name() + "\"",
-                  paused.isEmpty() ? "nothing is" : "paused: " + String.join("; ", paused)));
+                      : order.scope().word() + " \"" + order.name() + "\""));
     }
     if (open.get().resumers().contains(order.person().name())) {
       throw new RunbookException(
@@ -227,7 +229,8 @@ public record Switchboard(
         : String.join(", ", freezes.stream().map(freeze -> freeze.body().name()).toList());
   }
 
-  private Optional<Signed<FreezeRecord>> freeze(String name) {
+  /** The declared freeze of this name. */
+  public Optional<Signed<FreezeRecord>> freeze(String name) {
     return freezes.stream().filter(freeze -> freeze.body().name().equals(name)).findFirst();
   }
 

@@ -149,7 +149,7 @@ final class SwitchesOfNamespaceTest {
     refused(order(SwitchScope.TARGET, "prod-a", true, CHIE), "is paused by ken");
     refused(
         order(SwitchScope.TARGET, "prod-b", false, CHIE),
-        "target \"prod-b\" is not paused; paused: target prod-a");
+        "target \"prod-b\" is not paused; tasuki freezes lists what is");
     assertThat(send(order(SwitchScope.TARGET, "prod-a", false, KEN)).message())
         .isEqualTo("Target prod-a goes on.");
     assertThat(paused()).isEmpty();

@@ -2,6 +2,7 @@ package dev.tasuki.starter.api;
 
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
 import dev.tasuki.starter.run.RunLocks;
 import dev.tasuki.starter.run.RunViewers;
 import io.micronaut.http.HttpRequest;
@@ -37,6 +38,7 @@ final class LockRoutes {
   @Post("/take")
   @Consumes(MediaType.ALL)
   Answer take(HttpRequest<?> request, @Body byte[] body) {
-    return locks.take(ApiAuthentication.personOf(request), RequestBodies.take(body));
+    Person person = ApiAuthentication.personOf(request);
+    return viewers.answer(person, () -> locks.take(person, RequestBodies.take(body)));
   }
 }

@@ -13,6 +13,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.starter.text.Bounded;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -73,6 +74,10 @@ public final class ConfiguredTargets {
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */
   Optional<Target> named(String name) {
     return lookup.find(name);
+  }
+
+  List<Target> all() {
+    return lookup.all();
   }
 
   /** The names of all of them, for people. */

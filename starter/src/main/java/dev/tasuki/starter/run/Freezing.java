@@ -2,20 +2,21 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.api.FreezeRequest;
 import dev.tasuki.api.FreezeView;
+import dev.tasuki.configuration.DeclaredFreezes;
 import dev.tasuki.configuration.Freeze;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.Verb;
 import dev.tasuki.policy.Allowances;
+import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.FreezeRecord;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
-import dev.tasuki.record.Target;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.switches.SwitchesWorkflow;
 import java.time.Clock;
 import java.time.Instant;
@@ -23,20 +24,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Declares, lifts and shows freezes: whoever may execute in a place may forbid changes there. */
+/** Declares, lifts and shows freezes: {@link StopRights} says who may. */
 public final class Freezing {
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(?:-[a-z0-9]+)*");
   private static final int NAME_CHARACTERS = 60;
 
   private final TasukiConfiguration configuration;
   private final TemporalSwitches switches;
   private final TemporalRuns temporal;
-  private final ConfiguredTargets targets;
   private final Signer signer;
-  private final Allowances allowances;
+  private final StopRights rights;
   private final Audit audit;
   private final Clock clock;
 
@@ -52,11 +50,14 @@ public final class Freezing {
     this.configuration = configuration;
     this.switches = switches;
     this.temporal = temporal;
-    this.targets = targets;
     this.signer = signer;
-    this.allowances = allowances;
+    this.rights = new StopRights(configuration.people(), targets.all(), allowances, clock);
     this.audit = audit;
     this.clock = clock;
+  }
+
+  StopRights rights() {
+    return rights;
   }
 
   /** Those of the configuration, and those that were declared. */
@@ -93,8 +94,6 @@ public final class Freezing {
     try {
       Decisions.checkClick(request.clickId());
       boolean declare = declares(request.action());
-      checkNames(request);
-      checkAllowed(person, places(request, declare));
       FreezeRecord order =
           new FreezeRecord(
               request.name(),
@@ -107,6 +106,12 @@ public final class Freezing {
               Decisions.reason(request.reason()),
               request.clickId(),
               clock.instant().truncatedTo(ChronoUnit.MILLIS));
+      if (declare) {
+        checkNames(order);
+        rights.check(person, order.targets(), order.environments());
+      } else {
+        checkLift(order);
+      }
       switches.ready();
       return temporal.update(
           SwitchesWorkflow.ID, SwitchesWorkflow.FREEZE, request.clickId(), signer.sign(order));
@@ -127,76 +132,49 @@ public final class Freezing {
     };
   }
 
-  private void checkNames(FreezeRequest request) {
-    String name = request.name();
-    if (!NAME.matcher(name).matches() || name.length() > NAME_CHARACTERS) {
+  private void checkNames(FreezeRecord order) {
+    String name = order.name();
+    checkNotConfigured(name);
+    if (name.length() > NAME_CHARACTERS) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "\"%s\" is no name of a freeze; names are kebab-case, such as \"db-migration\""
-              .formatted(Bounded.line(name, 60)));
+          "the name of the freeze has %d characters; write at most %d"
+              .formatted(name.length(), NAME_CHARACTERS));
     }
+    List<Problem> problems =
+        DeclaredFreezes.problems(
+            configuration, name, order.targets(), order.environments(), order.approvers());
+    if (!problems.isEmpty()) {
+      Problem first = problems.getFirst();
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          Bounded.line(first.message(), 300) + first.hint().map(hint -> "; " + hint).orElse(""));
+    }
+  }
+
+  private void checkNotConfigured(String name) {
     if (configuration.freezes().containsKey(name)) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
           "the freeze \"%s\" stands in tasuki.yml; change it there".formatted(name));
     }
-    for (String group : request.approvers()) {
-      if (!configuration.people().groups().containsKey(group)) {
-        throw new RunbookException(
-            RunbookError.PARAMETER_INVALID,
-            "no group \"%s\" is configured under people".formatted(Bounded.line(group, 60)));
-      }
+  }
+
+  /** Goes by the freeze as it was declared, whatever has become of its names in tasuki.yml. */
+  private void checkLift(FreezeRecord order) {
+    Switchboard board = switches.now();
+    Optional<Signed<FreezeRecord>> declared = board.freeze(order.name());
+    if (declared.isPresent()) {
+      rights.checkLift(order.person(), declared.get().body());
+    } else if (board.lifts().stream().map(Signed::body).noneMatch(lift -> repeats(order, lift))) {
+      checkNotConfigured(order.name());
+      // Refused here: sent on, it could lift a freeze that is declared in this moment.
+      board.check(order, clock.instant());
     }
   }
 
-  /** Of a lift: those of what was declared. */
-  private FreezeRequest places(FreezeRequest request, boolean declare) {
-    if (declare) {
-      return request;
-    }
-    return switches.freezes().stream()
-        .map(Signed::body)
-        .filter(freeze -> freeze.name().equals(request.name()))
-        .findFirst()
-        .map(
-            freeze ->
-                new FreezeRequest(
-                    request.action(),
-                    request.name(),
-                    freeze.targets(),
-                    freeze.environments(),
-                    Optional.empty(),
-                    List.of(),
-                    request.reason(),
-                    request.clickId()))
-        .orElse(request);
-  }
-
-  private void checkAllowed(Person person, FreezeRequest request) {
-    List<Optional<String>> environments = new ArrayList<>();
-    request.environments().forEach(name -> environments.add(Optional.of(name)));
-    for (String name : request.targets()) {
-      Target target =
-          targets
-              .named(name)
-              .orElseThrow(
-                  () ->
-                      new RunbookException(
-                          RunbookError.PARAMETER_INVALID,
-                          "no cluster or account \"%s\" is configured; expected one of: %s"
-                              .formatted(Bounded.line(name, 100), targets.names())));
-      environments.add(Optional.of(target.environment()));
-    }
-    if (environments.isEmpty()) {
-      environments.add(Optional.empty());
-    }
-    for (Optional<String> environment : environments) {
-      if (!allowances.mayAnything(person, Verb.EXECUTE, environment)) {
-        throw new RunbookException(
-            RunbookError.NOT_ALLOWED,
-            "\"%s\" may execute nothing in \"%s\", and so may not freeze it either"
-                .formatted(person.name(), environment.orElse("any environment")));
-      }
-    }
+  private static boolean repeats(FreezeRecord order, FreezeRecord lift) {
+    return lift.clickId().equals(order.clickId())
+        && lift.person().name().equals(order.person().name());
   }
 }

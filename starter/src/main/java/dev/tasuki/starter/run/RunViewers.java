@@ -5,23 +5,35 @@ import dev.tasuki.api.LockSummary.Standing;
 import dev.tasuki.api.SwitchesAnswer;
 import dev.tasuki.coordination.IncidentRegister;
 import dev.tasuki.incident.RestrictedIds;
+import dev.tasuki.json.Json;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.SwitchScope;
 import dev.tasuki.record.Target;
+import dev.tasuki.run.RunView;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.storm.Breaker;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Takes out of answers what is about runs that their reader may not view. */
 @Singleton
 public final class RunViewers {
   private static final String HIDDEN = "-";
+
+  /** Runbook, target and hash, and the steps that lead to a child run. */
+  private static final Pattern RUN_ID =
+      Pattern.compile(
+          "(?<![\\w-])[a-z][a-z0-9-]*+:[a-z0-9-]++:[0a-z2-7]{10}(?::[\\w.\\[\\]-]*[\\w\\]])*+");
 
   private final TemporalRuns temporal;
   private final ConfiguredTargets targets;
@@ -92,10 +104,43 @@ public final class RunViewers {
         all.freezes());
   }
 
+  /** An answer or a refusal, without the ids of runs that its reader may not view. */
+  public Answer answer(Person person, Supplier<Answer> order) {
+    try {
+      Answer answer = order.get();
+      return new Answer(answer.counted(), text(person, answer.message()));
+    } catch (RunbookException e) {
+      throw new RunbookException(e.error(), text(person, String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  /** A run's view, without the ids of lock holders that its reader may not view. */
+  RunView view(Person person, RunView view) {
+    RunView shown = view;
+    for (RunView.Lock lock : view.locks()) {
+      Optional<String> holder = lock.holder().filter(id -> !text(person, id).equals(id));
+      if (holder.isPresent() && !view.id().startsWith(holder.get())) {
+        // The id also stands in what the run and its steps say that they wait for.
+        shown = Json.read(Json.write(shown).replace(holder.get(), HIDDEN), RunView.class);
+      }
+    }
+    return shown;
+  }
+
+  private String text(Person person, String text) {
+    return RUN_ID
+        .matcher(text)
+        .replaceAll(
+            id -> mayView(person, id.group()) ? Matcher.quoteReplacement(id.group()) : HIDDEN);
+  }
+
   /** Other runs keep their places at a lock, without their names. */
   public List<LockSummary> locks(Person person, List<LockSummary> all) {
     UnaryOperator<Standing> shown =
-        one -> mayView(person, one.run()) ? one : new Standing(HIDDEN, HIDDEN, one.since(), "");
+        one ->
+            mayView(person, one.run())
+                ? new Standing(one.run(), one.runbook(), one.since(), text(person, one.now()))
+                : new Standing(HIDDEN, HIDDEN, one.since(), "");
     return all.stream()
         .map(
             lock ->

@@ -12,7 +12,6 @@ import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
-import dev.tasuki.record.Target;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.Bounded;
@@ -20,7 +19,7 @@ import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.switches.SwitchesWorkflow;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +33,7 @@ public final class Switching {
   private final ConfiguredTargets targets;
   private final Signer signer;
   private final Allowances allowances;
+  private final StopRights rights;
   private final Audit audit;
   private final Clock clock;
 
@@ -54,6 +54,7 @@ public final class Switching {
     this.targets = targets;
     this.signer = signer;
     this.allowances = allowances;
+    this.rights = freezing.rights();
     this.audit = audit;
     this.clock = clock;
   }
@@ -132,7 +133,11 @@ public final class Switching {
       checkTarget(person, name, pause);
       return order(SwitchScope.TARGET, name, person, request, pause);
     }
-    check(person, Optional.empty(), "everything");
+    if (pause) {
+      rights.checkPauseOfEverything(person);
+    } else {
+      rights.check(person, List.of(), List.of());
+    }
     return order(SwitchScope.EVERYTHING, "", person, request, pause);
   }
 
@@ -164,27 +169,13 @@ public final class Switching {
   }
 
   private void checkTarget(Person person, String name, boolean pause) {
-    Optional<Target> target = targets.named(name);
-    if (target.isEmpty() && pause) {
+    if (pause && targets.named(name).isEmpty()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
           "no cluster or account \"%s\" is configured; expected one of: %s"
               .formatted(Bounded.line(name, 100), targets.names()));
     }
-    // One that is no longer configured was somebody's once; the strictest environment counts.
-    check(
-        person,
-        Optional.of(target.orElseGet(Target::none).environment()),
-        "target \"" + Bounded.line(name, 100) + "\"");
-  }
-
-  private void check(Person person, Optional<String> environment, String what) {
-    if (!allowances.mayAnything(person, Verb.EXECUTE, environment)) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "\"%s\" may execute nothing there, and so may neither pause nor resume %s"
-              .formatted(person.name(), what));
-    }
+    rights.check(person, List.of(name), List.of());
   }
 
   private Answer send(Signed<SwitchRecord> signed, SwitchRecord order) {

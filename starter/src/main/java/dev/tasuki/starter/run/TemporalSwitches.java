@@ -2,8 +2,6 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.FreezeRecord;
-import dev.tasuki.record.Signed;
 import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.switches.SwitchesState;
 import dev.tasuki.switches.SwitchesWorkflow;
@@ -13,7 +11,6 @@ import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowOptions;
-import java.util.List;
 
 /** The record of what is paused, in Temporal. */
 public final class TemporalSwitches {
@@ -63,9 +60,10 @@ public final class TemporalSwitches {
     }
   }
 
-  /** What was declared; empty where there is no record. */
-  List<Signed<FreezeRecord>> freezes() {
-    return stand() == Stand.OPEN ? board().freezes() : List.of();
+  /** The board of a record that is there. */
+  Switchboard now() {
+    ready();
+    return board();
   }
 
   /**
