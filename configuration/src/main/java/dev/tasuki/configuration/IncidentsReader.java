@@ -4,6 +4,7 @@ import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.IncidentSettings.SummaryModel;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.incident.rule.CalendarDays;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.incident.rule.IncidentSeverity;
@@ -13,6 +14,7 @@ import dev.tasuki.incident.rule.SeverityRule;
 import dev.tasuki.yaml.YamlNode.Entry;
 import dev.tasuki.yaml.YamlNode.Scalar;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +40,8 @@ final class IncidentsReader {
           Arrays.stream(ReviewKind.values()).map(ReviewKind::word).toList(),
           "kind of review",
           "kinds");
+  private static final ValueForm<String> DAY_ONE =
+      ValueForm.oneOf(List.of("known", "next"), "first day of a period", "kinds");
   private static final ValueForm<String> CALLED =
       (who, in) -> (who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER).read(who, in);
 
@@ -141,6 +145,8 @@ final class IncidentsReader {
       List.of("trigger", "recipient", "within").forEach(in.yaml()::require);
     }
     Optional<String> recipient = in.yaml().text("recipient");
+    Duration within =
+        duration(in, "within").or(() -> shipped.map(ReportingDuty::within)).orElse(LONGEST);
     return new ReportingDuty(
         name,
         in.value("trigger", ValueForms.name("a trigger"))
@@ -152,8 +158,32 @@ final class IncidentsReader {
             .or(() -> recipient)
             .or(() -> shipped.map(ReportingDuty::recipientJa))
             .orElse(""),
-        duration(in, "within").or(() -> shipped.map(ReportingDuty::within)).orElse(LONGEST),
-        in.value("owner", Kind.GROUP).orElse(""));
+        within,
+        in.value("owner", Kind.GROUP).orElse(""),
+        calendar(in, shipped.flatMap(ReportingDuty::calendar)));
+  }
+
+  /** A period in hours is elapsed time, also where it replaces a shipped one in calendar days. */
+  private static Optional<CalendarDays> calendar(Binder in, Optional<CalendarDays> shipped) {
+    Optional<ZoneId> zone = in.value("zone", ValueForms.ZONE);
+    Optional<Boolean> knownIsDayOne = in.value("day-one", DAY_ONE).map("known"::equals);
+    boolean inDays =
+        in.yaml()
+            .find("within")
+            .map(within -> within instanceof Scalar word && word.text().matches("[0-9]+d"))
+            .orElse(shipped.isPresent());
+    if (!inDays && (zone.isPresent() || knownIsDayOne.isPresent())) {
+      in.refuse(
+          zone.isPresent() ? "zone" : "day-one",
+          "calendar days need a period in days",
+          "write one such as within: 30d, or remove zone and day-one");
+    } else if (knownIsDayOne.isPresent() && shipped.isEmpty()) {
+      in.yaml().require("zone");
+    }
+    boolean first = knownIsDayOne.or(() -> shipped.map(CalendarDays::knownIsDayOne)).orElse(true);
+    return zone.or(() -> shipped.map(CalendarDays::zone))
+        .filter(_ -> inDays)
+        .map(it -> new CalendarDays(it, first));
   }
 
   private static SummaryModel model(Binder in) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IncidentSettingsTest {
   private static final String PEOPLE =
@@ -212,6 +215,44 @@ class IncidentSettingsTest {
     assertThat(rules.dutiesOf("personal-data"))
         .extracting(duty -> duty.recipient(Locale.JAPANESE), duty -> duty.within().toDays())
         .contains(tuple("個人情報保護委員会（確報）", 60L), tuple("個人情報保護委員会（速報）", 3L));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "appi-final | { owner: \"@csirt\" } | 2027-01-20T23:59:59+09:00",
+        "appi-final | { within: 60d } | 2027-02-19T23:59:59+09:00",
+        "appi-prompt | { within: 36h } | 2026-12-24T03:00:00+09:00",
+        "gdpr | { owner: \"@csirt\" } | 2026-12-25T15:00:00+09:00",
+        "own | { trigger: x, recipient: y, within: 2d } | 2026-12-24T15:00:00+09:00",
+        "own | { trigger: x, recipient: y, within: 2d, zone: America/Los_Angeles } | 2026-12-22T23:59:59-08:00",
+        "own | { trigger: x, recipient: y, within: 100d, zone: Europe/Berlin, day-one: next } | 2027-04-01T23:59:59+02:00"
+      })
+  void aPeriodIsCalendarDaysInAZoneOrElapsedTime(String name, String keys, OffsetDateTime due)
+      throws IOException {
+    assertThat(
+            good(PEOPLE + "incidents: { reporting: { %s: %s } }".formatted(name, keys))
+                .incidents()
+                .rules()
+                .reporting())
+        .filteredOn(duty -> duty.name().equals(name))
+        .extracting(duty -> duty.deadline(Instant.parse("2026-12-22T15:00:00+09:00")))
+        .containsExactly(due.toInstant());
+  }
+
+  @Test
+  void calendarDaysNeedDaysAndAZone() throws IOException {
+    assertThat(
+            told(
+                """
+            incidents:
+              reporting:
+                gdpr: { zone: Europe/Berlin }
+                own: { trigger: x, recipient: y, within: 3d, day-one: next }
+            """))
+        .containsExactlyInAnyOrder(
+            "calendar days need a period in days", "the duty own has no \"zone\"");
   }
 
   @Test

@@ -30,8 +30,11 @@ public record IncidentOrigin(
     int version,
     SortedMap<String, String> firstPeople,
     boolean pagerTells) {
+  /** Since this version, the rules say which periods are calendar days. */
+  public static final int CALENDAR_DAYS = 2;
+
   /** Since 1, a restricted incident takes none of the numbers that are given in order. */
-  public static final int VERSION = 1;
+  public static final int VERSION = CALENDAR_DAYS;
 
   /** Among {@link #firstPeople}: who is called where the names of a call stand for nobody. */
   public static final String LAST_RESORT = "";

@@ -30,6 +30,8 @@ public final class LedIncident implements IncidentWorkflow {
   public static final long LONGEST_HISTORY = 1_500;
 
   private static final int OVERFULL = 3;
+  private static final String RECOUNT_DAYS = "recount-days-";
+  private static final int RECOUNTED = 1;
 
   private final Input input;
   private final Verifier verifier;
@@ -37,6 +39,7 @@ public final class LedIncident implements IncidentWorkflow {
   private final IncidentMachine machine;
   private final IncidentLanes lanes;
   private boolean changed;
+  private int miscountedTurns;
 
   private LedIncident(Input input, Verifier verifier, long longestHistory) {
     this.input = input;
@@ -96,6 +99,7 @@ public final class LedIncident implements IncidentWorkflow {
     Alarm alarm = new Alarm(() -> changed = true);
     while (!over()) {
       changed = false;
+      recountDays();
       machine.passTo(now());
       boolean full = isLong(longestHistory);
       // It goes on anew at the first quiet moment; where none comes, only pages are begun.
@@ -116,6 +120,20 @@ public final class LedIncident implements IncidentWorkflow {
     }
   }
 
+  /**
+   * Temporal remembers the answer for each change id, so every turn asks with its own: the turns of
+   * an older build replay with their timers, and the first new turn moves them.
+   */
+  private void recountDays() {
+    if (machine.miscountsDays()) {
+      miscountedTurns++;
+      if (Workflow.getVersion(RECOUNT_DAYS + miscountedTurns, Workflow.DEFAULT_VERSION, RECOUNTED)
+          == RECOUNTED) {
+        machine.recountDays();
+      }
+    }
+  }
+
   private boolean over() {
     return machine.end().filter(end -> !end.isAfter(now())).isPresent();
   }
@@ -131,6 +149,7 @@ public final class LedIncident implements IncidentWorkflow {
       lanes.lookAtRunsNow();
     }
     changed = true;
+    recountDays();
     try {
       return machine.order(signed.body(), now());
     } catch (RunbookException e) {

@@ -118,8 +118,15 @@ public record IncidentRules(
                     en.text(row.name()),
                     ja.text(row.name()),
                     Duration.ofDays(row.days()),
-                    ""))
+                    "",
+                    calendarOf(row.name())))
         .toList();
+  }
+
+  /** How the law counts the days of a shipped duty; empty for a period in hours. */
+  public static Optional<CalendarDays> calendarOf(String duty) {
+    return Optional.of(CalendarDays.APPI)
+        .filter(_ -> List.of("appi-final", "appi-persons", "appi-prompt").contains(duty));
   }
 
   public SeverityRule of(IncidentSeverity severity) {

@@ -1,7 +1,9 @@
 package dev.tasuki.incident.rule;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A duty to tell somebody outside. Whether it applies is for lawyers to say; Tasuki keeps its
@@ -10,6 +12,7 @@ import java.util.Locale;
  * @param trigger what people must know for the clock to start, such as {@code personal-data}
  * @param within counted from when people knew
  * @param owner group with {@code @} that answers for it; empty for the commander
+ * @param calendar present where {@code within} is whole days of a calendar, and no elapsed time
  */
 public record ReportingDuty(
     String name,
@@ -17,7 +20,16 @@ public record ReportingDuty(
     String recipient,
     String recipientJa,
     Duration within,
-    String owner) {
+    String owner,
+    Optional<CalendarDays> calendar) {
+  public Instant deadline(Instant known) {
+    return calendar.map(it -> it.end(known, within.toDays())).orElseGet(() -> known.plus(within));
+  }
+
+  public ReportingDuty countedBy(CalendarDays days) {
+    return new ReportingDuty(
+        name, trigger, recipient, recipientJa, within, owner, Optional.of(days));
+  }
 
   /** Who is told, in the reader's language. */
   public String recipient(Locale language) {

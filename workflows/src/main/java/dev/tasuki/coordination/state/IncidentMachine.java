@@ -121,6 +121,16 @@ public final class IncidentMachine {
     return JournalEntry.shortDigest(order.person().name() + "\n" + order.clickId());
   }
 
+  /** Whether reminders still go by a deadline that an earlier version has set too late. */
+  public boolean miscountsDays() {
+    return orders.duties.miscounted();
+  }
+
+  /** Moves those reminders to the deadline that is shown. */
+  public void recountDays() {
+    orders.duties.recount();
+  }
+
   /** When something happens by time next. */
   public Optional<Instant> nextDeadline() {
     return orders.nextDeadline().map(Deadline::at);
@@ -278,7 +288,7 @@ public final class IncidentMachine {
         memory.runs,
         memory.fields,
         memory.prevention,
-        memory.duties,
+        orders.duties.shown(),
         orders.obstacles(""),
         memory.closed,
         memory.signature,

@@ -52,10 +52,10 @@ final class IncidentOrders {
   final Commanders commanders;
   final NewsCadence news;
   final JoinedRuns runs;
+  final OutsideDuties duties;
   private final IncidentContext incident;
   private final IncidentMemory memory;
   private final SeverityAndPhase severity;
-  private final OutsideDuties duties;
   private final Todos todos;
   private final LooseEnds loose;
   private final Supplier<IncidentView> view;

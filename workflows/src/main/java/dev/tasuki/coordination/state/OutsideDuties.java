@@ -5,14 +5,17 @@ import static dev.tasuki.coordination.state.IncidentContext.refused;
 import dev.tasuki.incident.IncidentCommand;
 import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentOrigin;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentView.DutyClock;
+import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.incident.rule.ReportingDuty;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +23,13 @@ import java.util.stream.Stream;
 
 /**
  * The clocks of duties to report outside. People are reminded at the start, at 50 % and 80 % of the
- * time, at the deadline, and daily afterwards.
+ * time, on the morning of the last calendar day, at the deadline, and daily afterwards.
  */
 final class OutsideDuties {
   private static final List<Integer> PERCENTS = List.of(50, 80, 100);
   private static final Duration DAY = Duration.ofDays(1);
+
+  private static final LocalTime MORNING = LocalTime.of(9, 0);
 
   private final IncidentContext incident;
   private final IncidentMemory memory;
@@ -62,7 +67,7 @@ final class OutsideDuties {
             new DutyClock(
                 duty,
                 known,
-                known.plus(duty.within()),
+                duty.deadline(known),
                 before.flatMap(DutyClock::answered),
                 before.filter(DutyClock::waived).isPresent());
         put(clock);
@@ -143,6 +148,39 @@ final class OutsideDuties {
     return memory.duties.stream().filter(it -> it.answered().isEmpty());
   }
 
+  List<DutyClock> shown() {
+    return memory.duties.stream().map(this::recounted).toList();
+  }
+
+  boolean miscounted() {
+    return !shown().equals(memory.duties);
+  }
+
+  void recount() {
+    shown().forEach(this::put);
+  }
+
+  /**
+   * An incident of an earlier version has elapsed time where the law counts calendar days, which
+   * ends too late. What is answered or closed stays as it was recorded.
+   */
+  private DutyClock recounted(DutyClock clock) {
+    ReportingDuty duty = clock.duty();
+    boolean miscounted =
+        incident.origin.version() < IncidentOrigin.CALENDAR_DAYS
+            && clock.answered().isEmpty()
+            && memory.closed.isEmpty()
+            && duty.within().equals(Duration.ofDays(duty.within().toDays()));
+    return IncidentRules.calendarOf(duty.name())
+        .filter(_ -> miscounted)
+        .map(duty::countedBy)
+        .map(
+            it ->
+                new DutyClock(
+                    it, clock.known(), it.deadline(clock.known()), Optional.empty(), false))
+        .orElse(clock);
+  }
+
   Stream<IncidentView.Obstacle> obstacles() {
     return running()
         .map(it -> new IncidentView.Obstacle(it.duty().name(), IncidentView.Cause.DUTY, "", ""));
@@ -154,12 +192,18 @@ final class OutsideDuties {
 
   private Instant next(DutyClock clock) {
     Instant last = memory.dutiesReminded.getOrDefault(clock.duty().name(), clock.known());
-    return PERCENTS.stream()
-        .map(
-            percent ->
-                clock.known().plus(clock.duty().within().multipliedBy(percent).dividedBy(100)))
+    Duration whole = Duration.between(clock.known(), clock.deadline());
+    Optional<Instant> lastMorning =
+        clock
+            .duty()
+            .calendar()
+            .map(days -> clock.deadline().atZone(days.zone()).with(MORNING).toInstant());
+    return Stream.concat(
+            PERCENTS.stream()
+                .map(percent -> clock.known().plus(whole.multipliedBy(percent).dividedBy(100))),
+            lastMorning.stream())
         .filter(last::isBefore)
-        .findFirst()
+        .min(Comparator.naturalOrder())
         .orElse(last.plus(DAY));
   }
 
@@ -175,6 +219,10 @@ final class OutsideDuties {
                 incident.inCommand().map(IncidentView.Said::by).stream(), owner(clock).stream())
             .toList();
     incident.remind(
-        IncidentNotice.Kind.DUTY_DUE, to, name, clock.duty().recipient(), clock.deadline());
+        IncidentNotice.Kind.DUTY_DUE,
+        to,
+        name,
+        clock.duty().recipient(),
+        recounted(clock).deadline());
   }
 }

@@ -1,0 +1,145 @@
+package dev.tasuki.coordination;
+
+import static dev.tasuki.coordination.state.PlayedIncident.HANAKO;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentPosted;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.coordination.state.PlayedIncident;
+import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentNotice;
+import dev.tasuki.incident.IncidentOrigin;
+import dev.tasuki.incident.IncidentPhase;
+import dev.tasuki.incident.IncidentRecord;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.json.Json;
+import dev.tasuki.namespace.IncidentClient;
+import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.workflow.Histories;
+import dev.tasuki.workflow.InProcessTemporal;
+import dev.tasuki.workflow.TaskQueues;
+import io.temporal.activity.Activity;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Japan's deadlines in the workflow, also of incidents that were opened with elapsed time. */
+@Timeout(180)
+final class LegalDeadlinesTest {
+  private static final SigningKeys KEYS = SigningKeys.make("starter-1");
+  private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
+
+  @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
+  private final IncidentClient incidents = new IncidentClient(temporal.getWorkflowClient());
+  private final Worker worker =
+      temporal.newWorker(
+          TaskQueues.DEFAULT,
+          WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(30_000).build());
+  private final List<IncidentNotice> told = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void start() {
+    LedIncident.register(worker, KEYS.verifier(), LedIncident.LONGEST_HISTORY);
+    DynamicActivity people = this::answer;
+    worker.registerActivitiesImplementations(people);
+    temporal.start();
+  }
+
+  private Object answer(EncodedValues arguments) {
+    if (Activity.getExecutionContext()
+        .getInfo()
+        .getActivityType()
+        .equals(ActivityNames.INCIDENT_NOTICE)) {
+      IncidentNotice notice = arguments.get(0, IncidentDelivery.class).notice();
+      told.add(notice);
+      return new IncidentTold(notice.to(), List.of(), Optional.empty());
+    }
+    return new IncidentPosted("C1", new TreeMap<>());
+  }
+
+  private String open(int version) {
+    ObjectNode origin =
+        Json.mapper()
+            .valueToTree(
+                PlayedIncident.origin(
+                    HANAKO, PlayedIncident.opening(IncidentSeverity.SEV4, ""), "open"));
+    origin.put("version", version);
+    if (version < IncidentOrigin.CALENDAR_DAYS) {
+      origin.at("/rules/reporting").forEach(duty -> ((ObjectNode) duty).remove("calendar"));
+    }
+    return incidents.open(KEYS.signer().sign(Json.read(origin.toString(), IncidentOrigin.class)));
+  }
+
+  private void say(String id, IncidentCommand command) {
+    temporal.sleep(Duration.ofSeconds(1));
+    var _ =
+        incidents.order(
+            KEYS.signer()
+                .sign(
+                    new IncidentRecord(id, command, HANAKO, Json.digest(command), Instant.EPOCH)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, IncidentOrigin.VERSION})
+  void theFinalReportIsDueAndRemindedOnDayThirtyCountedFromTheDayOfKnowing(int version)
+      throws Exception {
+    String id = open(version);
+    LocalDate dayOne =
+        LocalDate.ofInstant(Instant.ofEpochMilli(temporal.currentTimeMillis()), TOKYO).minusDays(1);
+    Instant known = dayOne.atTime(0, 30).atZone(TOKYO).toInstant();
+    say(id, new IncidentCommand.SetPhase(IncidentPhase.RESOLVED, ""));
+    say(id, new IncidentCommand.Aware("personal-data", Optional.of(known), ""));
+    say(id, new IncidentCommand.Reported("appi-prompt", "receipt 1"));
+    say(id, new IncidentCommand.Reported("appi-persons", "mail 2"));
+    temporal.sleep(Duration.ofDays(30));
+
+    LocalDate last = dayOne.plusDays(29);
+    Instant end = last.atTime(23, 59, 59).atZone(TOKYO).toInstant();
+    assertThat(incidents.view(id).duties())
+        .extracting(IncidentView.DutyClock::deadline)
+        .containsExactly(end.minus(Duration.ofDays(27)), end.minus(Duration.ofDays(25)), end);
+    List<IncidentNotice> reminders =
+        told.stream()
+            .filter(it -> it.way() == CallWay.MAIL && it.subject().equals("appi-final"))
+            .toList();
+    assertThat(reminders).extracting(IncidentNotice::due).containsOnly(Optional.of(end));
+    assertThat(reminders)
+        .extracting(it -> it.at().atZone(TOKYO))
+        .filteredOn(at -> at.toLocalDate().equals(last))
+        .first()
+        .satisfies(at -> assertThat(at.getHour()).isEqualTo(9));
+    worker.replayWorkflowExecution(
+        temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id)));
+  }
+
+  @Test
+  void aHistoryWhoseRemindersWentByElapsedTimeReplays() throws Exception {
+    worker.replayWorkflowExecution(
+        new Histories(
+                Path.of(
+                    System.getProperty("basedir", "."), "src/test/resources/incident-histories"))
+            .read("elapsed-days.version-1"));
+  }
+}
