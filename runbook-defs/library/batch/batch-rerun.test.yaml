@@ -17,6 +17,23 @@ cases:
     mode: diagnose
     people: []
     expect: { outcome: done, ran: [], message: "BackoffLimitExceeded. Last log line: connection refused" }
+  - name: the diagnosis of an alert ends if the Job is gone
+    mode: diagnose
+    requester: "alert:main"
+    answers: { job: { error: not-found, message: there is no Job shop/bill-1 } }
+    people: []
+    expect: { outcome: failed, message: "The diagnosis could not check it/job" }
+  - name: the diagnosis of an alert says that it went on without the logs
+    mode: diagnose
+    requester: "alert:main"
+    answers: { log: { error: denied } }
+    people: []
+    expect: { outcome: done, message: "The diagnosis is incomplete (could not check log" }
+  - name: a person who diagnoses is asked if the Job is gone
+    mode: diagnose
+    answers: { job: { error: not-found } }
+    people: [{ at: it/job, by: taro, choose: abort, reason: gone }]
+    expect: { outcome: aborted }
   - name: a Job that failed is run again while the schedule rests
     expect: { outcome: done, ran: [suspend, start], finally: [resume], inputs: { start: { job: bill-1-rerun } } }
   - name: a Job that still runs is not deleted unless somebody says so

@@ -16,6 +16,18 @@ cases:
     params: { busy: true }
     people: []
     expect: { outcome: done, ran: [], message: "slow: 12 %. It would scale it to 4" }
+  - name: the diagnosis of a schedule ends with the cause if it may not read CoreDNS
+    mode: diagnose
+    requester: "schedule:cluster-dns-recover"
+    answers: { kubernetes.workload: { error: denied, message: deployments is forbidden } }
+    people: []
+    expect: { outcome: failed, message: deployments is forbidden }
+  - name: the diagnosis of an alert ends with the cause if the cluster never answers
+    mode: diagnose
+    requester: "alert:main"
+    answers: { kubernetes.workload: { error: transient, message: connection refused } }
+    people: []
+    expect: { outcome: failed, message: connection refused }
   - name: what nothing explains is restarted
     expect: { outcome: done, ran: [restart] }
   - name: an undo takes Corefile and replicas back

@@ -10,9 +10,14 @@ import java.util.Optional;
  * @param restrictedTo the only group, with {@code @}, that may know of the run
  * @param severity of the incident when the run was started; absent where the id is only a label.
  *     Where it is present, the run tells the incident how it goes
+ * @param triage present for a diagnosis that the triage has started
  */
 public record Occasion(
-    String incident, boolean drill, Optional<String> restrictedTo, Optional<String> severity) {
+    String incident,
+    boolean drill,
+    Optional<String> restrictedTo,
+    Optional<String> severity,
+    Optional<Triage> triage) {
   private static final int LONGEST = 100;
 
   public Occasion {
@@ -21,9 +26,18 @@ public record Occasion(
     }
   }
 
+  public Occasion(
+      String incident, boolean drill, Optional<String> restrictedTo, Optional<String> severity) {
+    this(incident, drill, restrictedTo, severity, Optional.empty());
+  }
+
   /** One that is only a label. */
   public Occasion(String incident, boolean drill) {
     this(incident, drill, Optional.empty(), Optional.empty());
+  }
+
+  public Occasion startedBy(Triage by) {
+    return new Occasion(incident, drill, restrictedTo, severity, Optional.of(by));
   }
 
   /** Empty where a run belongs to nothing. */

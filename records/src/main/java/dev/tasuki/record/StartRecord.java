@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A start, as it was asked for and allowed.
@@ -32,6 +33,19 @@ public record StartRecord(
     Optional<Occasion> occasion) {
   public StartRecord {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /** Whether it is a diagnosis that no person waits for: of a triage, an alert or a schedule. */
+  public boolean diagnosesUnattended() {
+    return mode == Mode.DIAGNOSE
+        && (occasion.flatMap(Occasion::triage).isPresent()
+            || Stream.of("alert:", "schedule:", "readiness:")
+                .anyMatch(requester.name()::startsWith));
+  }
+
+  /** Values of this run, without those that hold only for a quick diagnosis. */
+  public SortedMap<String, Object> forExecution(SortedMap<String, Object> values) {
+    return occasion.flatMap(Occasion::triage).map(it -> it.forExecution(values)).orElse(values);
   }
 
   /** A start where no bundle is in force. */

@@ -56,7 +56,7 @@ final class RunEnd {
       step.lateTimer.ifPresent(run::dropTimer);
       step.dropHold();
     }
-    String message = ending.message();
+    String message = run.ends.result(ending);
     if (ending.leave()) {
       List<String> left = unwinder.changed();
       message += left.isEmpty() ? " Nothing was changed." : " Left as is: " + left;

@@ -1,8 +1,10 @@
 package dev.tasuki.starter.incident;
 
 import dev.tasuki.definition.Parameter;
+import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.incident.WantedDiagnoses;
+import dev.tasuki.parameter.ParameterValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,21 @@ final class Candidates {
 
   /** A runbook with its parameters, and the names of the required ones that it lacks. */
   record Candidate(String runbook, SortedMap<String, Object> parameters, List<String> lacking) {}
+
+  /** The durations that a candidate sets in place of their defaults, as a start records them. */
+  static List<String> shortened(Candidate candidate, RunbookDefinition runbook) {
+    SortedMap<String, Object> values =
+        ParameterValues.check(runbook, candidate.parameters()).values();
+    return runbook.parameters().stream()
+        .filter(it -> it.type() == ParameterType.DURATION && !it.required())
+        .flatMap(
+            it ->
+                Optional.ofNullable(values.get(it.name()))
+                    .filter(value -> !it.defaultValue().equals(Optional.of(value)))
+                    .stream())
+        .map(String::valueOf)
+        .toList();
+  }
 
   /** The first line of each runbook, in their order. Those that are not loaded are left out. */
   static List<Candidate> of(

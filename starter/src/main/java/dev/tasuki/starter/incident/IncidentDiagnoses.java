@@ -17,6 +17,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
+import dev.tasuki.record.Triage;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.incident.Candidates.Candidate;
@@ -183,17 +184,19 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
             Optional.empty(),
             Optional.of(incident.id()),
             Optional.empty());
+    Triage triage =
+        new Triage(asking.workflowId(), Candidates.shortened(candidate, runbook.definition()));
     return new RunStart(
         runbook,
         target,
         candidate.parameters(),
         requester,
         Mode.DIAGNOSE,
-        asking.workflowId(),
+        Bounded.line(incident.id() + ": " + incident.opening().title(), REASON),
         Optional.empty(),
         List.of("incident", incident.id(), Json.write(candidate), target.name()),
         "",
-        occasions.of(requester, request, target));
+        occasions.of(requester, request, target).map(it -> it.startedBy(triage)));
   }
 
   private void note(WantedDiagnoses wanted, List<String> left) {

@@ -35,4 +35,20 @@ final class CandidatesTest {
             "pod-crashloop-recover {namespace=mail} [workload]",
             "db-failover {} [database]");
   }
+
+  @Test
+  void onlyADurationThatDiffersFromItsDefaultCountsAsShortened() {
+    assertThat(shortened("node-replace patience=5s node=n1")).containsExactly("PT5S");
+    assertThat(shortened("argocd-sync-recover application=shop patience=1m"))
+        .containsExactly("PT1M");
+    assertThat(shortened("node-replace patience=5m node=n1")).isEmpty();
+    assertThat(shortened("node-replace node=n1")).isEmpty();
+  }
+
+  private static List<String> shortened(String line) {
+    var runbook = SHIPPED.find(line.split(" ", -1)[0]).map(CheckedRunbook::definition);
+    WantedDiagnoses wanted = new WantedDiagnoses("r", "i", List.of(line), List.of());
+    return Candidates.shortened(
+        Candidates.of(wanted, _ -> runbook).getFirst(), runbook.orElseThrow());
+  }
 }

@@ -358,7 +358,7 @@ public final class Run extends Outbox {
 
   /** Another runbook is shown to people, with the exact command that starts it. */
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
-    SortedMap<String, Object> parameters = scope.render(node, with);
+    SortedMap<String, Object> parameters = start.body().forExecution(scope.render(node, with));
     StringBuilder command = new StringBuilder("./tasuki start " + runbookId);
     Target target = target(node);
     if (!target.kind().equals("none")) {

@@ -1,20 +1,26 @@
 package dev.tasuki.interpreter.context;
 
 import dev.tasuki.definition.OnFailure;
+import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Until;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.StepState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** How steps fail, are held, or come to rest. */
 public final class StepEnds {
+  /** From these rules on, an automatic diagnosis ends where another run would be held. */
+  private static final int AUTOMATIC_DIAGNOSES_END = 7;
+
   private final Run run;
   private final WaysOn ways;
 
@@ -109,6 +115,10 @@ public final class StepEnds {
       run.end(RunState.FAILED, "The dry run stops at " + run.label(node) + ": " + why, true);
       return;
     }
+    if (endsInstead(node, unknown)) {
+      endDiagnosis(node, code, why);
+      return;
+    }
     StepMemory step = run.step(node);
     step.detail = Run.cut(why, 500);
     run.hold(
@@ -122,6 +132,59 @@ public final class StepEnds {
             ways.of(node, kind, unknown, stopping(node)),
             run.now));
     run.readPremise();
+  }
+
+  /** A change of unknown outcome, or a cleanup that fails, needs a person in any run. */
+  private boolean endsInstead(Node node, boolean unknown) {
+    return unattended() && !unknown && !node.aside();
+  }
+
+  private boolean unattended() {
+    return run.memory.semantics >= AUTOMATIC_DIAGNOSES_END
+        && run.start.body().diagnosesUnattended();
+  }
+
+  /**
+   * The result of a run. That of an automatic diagnosis begins with the reads that it went on
+   * without; "not found" is an answer to such a read.
+   */
+  public String result(RunMemory.Ending ending) {
+    if (!unattended() || !ending.outcome().good()) {
+      return ending.message();
+    }
+    List<String> unread =
+        run.memory.steps.entrySet().stream()
+            .filter(
+                it ->
+                    List.of(StepState.FAILED, StepState.TIMED_OUT).contains(it.getValue().state()))
+            .filter(
+                it ->
+                    it.getValue()
+                        .code
+                        .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
+                        .isPresent())
+            .flatMap(it -> run.tree.find(it.getKey()).stream())
+            .filter(node -> node.step instanceof Step.Action)
+            .toList()
+            .stream()
+            .map(run::label)
+            .toList();
+    return unread.isEmpty()
+        ? ending.message()
+        : "The diagnosis is incomplete (could not check %s): %s"
+            .formatted(Run.cut(String.join(", ", unread), 200), ending.message());
+  }
+
+  /** Never a good end: that an object is gone does not show that all is healthy. */
+  private void endDiagnosis(Node node, RunbookError code, String why) {
+    run.leaveInside(node);
+    run.over(node, StepState.FAILED, why);
+    if (code == RunbookError.ASSERT_FAILED) {
+      run.end(RunState.REFUSED, why, true);
+    } else {
+      run.end(
+          RunState.FAILED, "The diagnosis could not check " + run.label(node) + ": " + why, true);
+    }
   }
 
   /** Whether the step shall come to rest: the run, or a group around it, is on its way out. */
