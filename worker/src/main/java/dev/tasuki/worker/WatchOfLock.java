@@ -9,6 +9,7 @@ import io.temporal.activity.ActivityInfo;
 import io.temporal.client.WorkflowClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Looks at who has a lock, and at some of those who wait for it: at others each time. */
 final class WatchOfLock implements HolderWatch {
@@ -28,7 +29,7 @@ final class WatchOfLock implements HolderWatch {
     ActivityInfo info = Activity.getExecutionContext().getInfo();
     LockState state =
         client
-            .newUntypedWorkflowStub(LockWorkflow.idOf(key))
+            .newUntypedWorkflowStub(Objects.requireNonNull(info.getWorkflowId()))
             .query(LockWorkflow.STATE, LockState.class);
     List<LockClaim> looked = new ArrayList<>(state.holder().stream().toList());
     looked.addAll(state.sharers());

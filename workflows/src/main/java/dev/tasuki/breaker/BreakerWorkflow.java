@@ -3,6 +3,7 @@ package dev.tasuki.breaker;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.BreakerRecord;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.WorkflowIds;
 import dev.tasuki.storm.StormAsks;
 import dev.tasuki.storm.StormBoard;
 import dev.tasuki.storm.StormRulings;
@@ -27,9 +28,10 @@ public interface BreakerWorkflow {
   int MOST_ASKS = 200;
 
   static String idOf(String target) {
-    return TYPE + ":" + target;
+    return WorkflowIds.fit(TYPE + ":" + target);
   }
 
+  /** Of a shortened id it is no target's name, but {@link #idOf} gives the same id for it. */
   static String targetOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.lock;
 
 import dev.tasuki.attempt.LockRequest;
+import dev.tasuki.record.WorkflowIds;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.WorkflowInterface;
@@ -23,11 +24,17 @@ public interface LockWorkflow {
   int LONGEST_QUEUE = 1_000;
 
   static String idOf(String key) {
-    return TYPE + ":" + key;
+    return WorkflowIds.fit(wholeIdOf(key));
   }
 
+  /** Of a shortened id it is not the key, but {@link #idOf} gives the same id for it. */
   static String keyOf(String workflowId) {
     return workflowId.substring(Math.min(workflowId.length(), TYPE.length() + 1));
+  }
+
+  /** The id however long it is, as earlier releases had it. */
+  static String wholeIdOf(String key) {
+    return TYPE + ":" + key;
   }
 
   @WorkflowMethod(name = TYPE)

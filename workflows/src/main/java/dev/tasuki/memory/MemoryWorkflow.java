@@ -1,5 +1,6 @@
 package dev.tasuki.memory;
 
+import dev.tasuki.record.WorkflowIds;
 import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
@@ -16,7 +17,7 @@ public interface MemoryWorkflow {
    * @param what the id of a run, or a digest
    */
   static String idOf(String what) {
-    return TYPE + ":" + what;
+    return WorkflowIds.fit(TYPE + ":" + what);
   }
 
   @WorkflowMethod(name = TYPE)

@@ -4,6 +4,7 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.BrokenGate;
 import dev.tasuki.record.ReviewRecord;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.WorkflowIds;
 import dev.tasuki.run.ReviewView;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.SignalMethod;
@@ -21,7 +22,7 @@ public interface ReviewWorkflow {
   String VIEW = "view";
 
   static String idOf(String run) {
-    return TYPE + ":" + run;
+    return WorkflowIds.fit(TYPE + ":" + run);
   }
 
   @WorkflowMethod(name = TYPE)

@@ -55,6 +55,16 @@ final class ChildTest {
   }
 
   @Test
+  void theIdOfAChildFitsTemporalsDatabaseExceptInOlderRuns() {
+    Step step = runs("sub".repeat(80), "child", Optional.empty(), true);
+    assertThat(world(step).go().children.getFirst().start().workflowId())
+        .startsWith(World.ID + ":")
+        .hasSizeLessThanOrEqualTo(255);
+    assertThat(world(step).goBy(6).children.getFirst().start().workflowId())
+        .isEqualTo(World.ID + ":" + "sub".repeat(80));
+  }
+
+  @Test
   void aChildThatFailedFailsTheStepAndARetryRunsItAnew() {
     World world = world(runs("sub", "child", Optional.empty(), true)).go();
     world.childEnds(RunState.REFUSED, new TreeMap<>()).heldAt("sub", "retry", "undo", "abort");

@@ -5,6 +5,7 @@ import dev.tasuki.incident.drill.DrillProgress.Ending;
 import dev.tasuki.incident.drill.DrillRecord;
 import dev.tasuki.incident.drill.DrillScore;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.WorkflowIds;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;
@@ -22,7 +23,7 @@ public interface DrillWorkflow {
   String TYPE = "tasuki-drill";
 
   static String idOf(String target) {
-    return TYPE + ":" + target;
+    return WorkflowIds.fit(TYPE + ":" + target);
   }
 
   @WorkflowMethod(name = TYPE)

@@ -2,6 +2,7 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.json.Json;
+import dev.tasuki.record.WorkflowIds;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -12,16 +13,26 @@ public final class RunIds {
   static final int HASH_LENGTH = 10;
   private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
 
+  /** Of each name in an id that is too long; it leaves room for the ids of children. */
+  private static final int PART = 80;
+
   private RunIds() {}
 
   /** The id of a run; the same cause gives the same id. */
   public static String of(String runbook, String target, List<String> cause) {
-    return runbook + ":" + target + ":" + hash(cause);
+    return joined(runbook, target, hash(cause));
   }
 
   /** The same for a run that only one group may know of. */
   static String restricted(String runbook, String target, List<String> cause) {
-    return runbook + ":" + target + ":" + RestrictedIds.RUN_MARK + hash(cause).substring(1);
+    return joined(runbook, target, RestrictedIds.RUN_MARK + hash(cause).substring(1));
+  }
+
+  private static String joined(String runbook, String target, String hash) {
+    String whole = String.join(":", runbook, target, hash);
+    return WorkflowIds.fits(whole)
+        ? whole
+        : String.join(":", WorkflowIds.fit(runbook, PART), WorkflowIds.fit(target, PART), hash);
   }
 
   /** The last part of an id; empty if the text is no run's id. */

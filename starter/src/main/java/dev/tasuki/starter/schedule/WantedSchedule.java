@@ -2,6 +2,7 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.definition.Schedule;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.WorkflowIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.trigger.ScheduleTimes;
 import java.time.Instant;
@@ -27,6 +28,9 @@ record WantedSchedule(
     Optional<RunbookException> refusal) {
   static final String PREFIX = "tasuki-schedule:";
   static final String READINESS = PREFIX + "readiness";
+
+  /** Temporal keeps a schedule as a workflow with a longer id. */
+  static final int LONGEST_ID = WorkflowIds.LONGEST - "temporal-sys-scheduler:".length();
 
   ScheduleTimes times() {
     return ScheduleTimes.of(when);

@@ -16,6 +16,7 @@ import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
+import dev.tasuki.record.WorkflowIds;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunStart;
@@ -87,9 +88,9 @@ final class WantedSchedules {
     String first =
         WantedSchedule.PREFIX
             + String.join(":", runbook.definition().id(), targetOf(trigger), hash);
-    String id = first;
+    String id = WorkflowIds.fit(first, WantedSchedule.LONGEST_ID);
     for (int number = 2; taken.contains(id); number++) {
-      id = first + "-" + number;
+      id = WorkflowIds.fit(first + "-" + number, WantedSchedule.LONGEST_ID);
     }
     return id;
   }

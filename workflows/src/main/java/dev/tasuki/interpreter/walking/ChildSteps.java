@@ -16,6 +16,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.StartRecord;
+import dev.tasuki.record.WorkflowIds;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.UndoState;
@@ -33,6 +34,9 @@ import java.util.TreeMap;
  * asked to say that it was taken back by hand.
  */
 final class ChildSteps {
+  /** From these rules on, the id of a child is shortened to what Temporal can store. */
+  private static final int IDS_THAT_FIT = 7;
+
   private final Run run;
 
   ChildSteps(Run run) {
@@ -77,7 +81,12 @@ final class ChildSteps {
   private void start(Node node, Step.Run step, StepMemory memory, PinnedRunbook child) {
     memory.attempts++;
     String again = memory.attempts > 1 ? "." + memory.attempts : "";
-    String id = run.start.body().workflowId() + ":" + node.path.replace('/', '.') + again;
+    String parent = run.start.body().workflowId();
+    String name = node.path.replace('/', '.') + again;
+    String id =
+        run.memory.semantics >= IDS_THAT_FIT
+            ? WorkflowIds.ofChild(parent, name)
+            : parent + ":" + name;
     StartRecord start =
         new StartRecord(
             id,
