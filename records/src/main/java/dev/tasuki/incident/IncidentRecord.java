@@ -1,5 +1,6 @@
 package dev.tasuki.incident;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Person;
 import java.time.Instant;
 import java.util.List;
@@ -9,10 +10,27 @@ import java.util.Optional;
  * A command to an incident as it was allowed. The starter signs that of a person.
  *
  * @param clickId the same one of the same person counts once
+ * @param gone the incident's commander and owners of duties, as far as tasuki.yml no longer has
+ *     them; left out where there is none, so that earlier signatures still fit
  */
 public record IncidentRecord(
-    String incident, IncidentCommand command, Person person, String clickId, Instant at) {
+    String incident,
+    IncidentCommand command,
+    Person person,
+    String clickId,
+    Instant at,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> gone) {
   private static final String RUN = "run:";
+
+  public IncidentRecord {
+    gone = List.copyOf(gone);
+  }
+
+  /** To an incident of which nobody is gone. */
+  public IncidentRecord(
+      String incident, IncidentCommand command, Person person, String clickId, Instant at) {
+    this(incident, command, person, clickId, at, List.of());
+  }
 
   /** The name under which a run speaks. */
   public static Person ofRun(String run) {

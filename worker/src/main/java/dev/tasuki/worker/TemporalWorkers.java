@@ -8,6 +8,7 @@ import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.FairLock;
 import dev.tasuki.memory.NoticeMemory;
+import dev.tasuki.policy.GoneNames;
 import dev.tasuki.review.ReviewOfRun;
 import dev.tasuki.signature.Verifier;
 import dev.tasuki.switches.SwitchesOfNamespace;
@@ -66,7 +67,8 @@ final class TemporalWorkers {
       if (queue.equals(TaskQueues.DEFAULT)) {
         RunbookWorkflow.register(
             worker, verifier, counts, journal, configuration.language(), configuration.zone());
-        ReviewOfRun.register(worker, verifier, configuration.language());
+        ReviewOfRun.register(
+            worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(LastNews.class, ChoicesOfCluster.class);

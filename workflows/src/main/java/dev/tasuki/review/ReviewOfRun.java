@@ -8,6 +8,7 @@ import dev.tasuki.attempt.Paged;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.coordination.IncidentWorkflow;
 import dev.tasuki.message.Messages;
+import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Waits for a second person, who is paged again every day. */
@@ -42,24 +44,39 @@ public final class ReviewOfRun implements ReviewWorkflow {
           .build();
 
   private final Verifier verifier;
+  private final Function<BrokenGate, List<String>> reviewers;
   private final Messages messages;
   private final String run;
   private final List<BrokenGate> gates = new ArrayList<>();
   private Optional<ReviewRecord> reviewed = Optional.empty();
   private int days;
 
-  private ReviewOfRun(String run, Verifier verifier, Messages messages) {
+  private ReviewOfRun(
+      String run,
+      Verifier verifier,
+      Function<BrokenGate, List<String>> reviewers,
+      Messages messages) {
+    this.reviewers = reviewers;
     this.run = run;
     this.verifier = verifier;
     this.messages = messages;
   }
 
-  /** Makes a worker keep reviews. */
-  public static void register(Worker worker, Verifier verifier, Locale language) {
+  /**
+   * Makes a worker keep reviews.
+   *
+   * @param reviewers the groups that may review a gate by today's tasuki.yml. A replay may get
+   *     others, so no command depends on them
+   */
+  public static void register(
+      Worker worker,
+      Verifier verifier,
+      Function<BrokenGate, List<String>> reviewers,
+      Locale language) {
     Messages messages = Messages.of(ReviewOfRun.class, language);
     worker.registerWorkflowImplementationFactory(
         ReviewWorkflow.class,
-        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier, messages),
+        arguments -> new ReviewOfRun(arguments.get(0, String.class), verifier, reviewers, messages),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -90,10 +107,10 @@ public final class ReviewOfRun implements ReviewWorkflow {
     days++;
     List<String> groups =
         gates.stream()
-            .flatMap(gate -> Stream.concat(Stream.of(gate.review()), gate.behind().stream()))
+            .flatMap(gate -> Stream.concat(reviewers.apply(gate).stream(), gate.behind().stream()))
             .distinct()
             .toList();
-    if (groups.isEmpty()) {
+    if (gates.isEmpty()) {
       return;
     }
     try {
@@ -175,10 +192,17 @@ public final class ReviewOfRun implements ReviewWorkflow {
             RunbookError.REQUESTER_EXCLUDED,
             "\"" + name + "\" passed \"" + gate.gate() + "\" alone; another person reviews it");
       }
-      if (!review.person().groups().contains(gate.review())) {
+      List<String> groups = reviewers.apply(gate);
+      if (!Quorum.inAny(review.person(), groups)) {
         throw new RunbookException(
             RunbookError.NOT_APPROVER,
-            "\"" + name + "\" is not in " + gate.review() + ", who review \"" + gate.gate() + "\"");
+            "\""
+                + name
+                + "\" is not in "
+                + String.join(", ", groups)
+                + ", who review \""
+                + gate.gate()
+                + "\"");
       }
     }
   }

@@ -45,10 +45,14 @@ final class ReviewOfRunTest {
   @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();
   private WorkflowStub review = temporal.getWorkflowClient().newUntypedWorkflowStub("none");
 
+  /** The group that reviews in the place of one that is gone from tasuki.yml. */
+  private volatile Optional<String> successor = Optional.empty();
+
   @BeforeEach
   void start() {
     var worker = temporal.newWorker("tasuki");
-    ReviewOfRun.register(worker, KEYS.verifier(), Locale.ENGLISH);
+    ReviewOfRun.register(
+        worker, KEYS.verifier(), gate -> List.of(successor.orElse(gate.review())), Locale.ENGLISH);
     worker.registerActivitiesImplementations(new Pager());
     temporal.start();
     review = TestStubs.of(temporal, ReviewWorkflow.TYPE, ReviewWorkflow.idOf(RUN), "tasuki");
@@ -160,6 +164,14 @@ final class ReviewOfRunTest {
     ReviewView end = review.getResult(ReviewView.class);
     assertThat(end.review().orElseThrow().person()).isEqualTo(CHIE);
     assertThat(end.gates()).extracting(BrokenGate::reason).containsExactly("fire");
+  }
+
+  @Test
+  void theSuccessorOfAGroupThatIsGoneIsPagedAndReviews() {
+    successor = Optional.of("@sre");
+    temporal.sleep(Duration.ofHours(25));
+    assertThat(paged).extracting(PageRequest::groups).containsExactly(List.of("@sre"));
+    assertThat(send(KEYS.signer().sign(record(JIRO, "fine", "a"))).counted()).isTrue();
   }
 
   private void refused(Signed<ReviewRecord> record, String why) {

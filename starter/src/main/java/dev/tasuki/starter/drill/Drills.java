@@ -26,14 +26,17 @@ import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.yaml.SourceText;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowOptions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Starts, shows and aborts drills. */
 @Singleton
@@ -108,10 +111,10 @@ public final class Drills {
     }
   }
 
-  /** The drills of all marked targets, the newest first; for organisers only. */
+  /** The drills of all targets, the newest first; for organisers only. */
   public List<DrillProgress> list(Person person) {
     var _ = organisers(person);
-    return configuration.incidents().drillTargets().stream()
+    return Stream.concat(configuration.incidents().drillTargets().stream(), unmarked().stream())
         .flatMap(target -> of(target).stream())
         .sorted(Comparator.comparing(DrillProgress::started).reversed())
         .toList();
@@ -122,10 +125,8 @@ public final class Drills {
    * drill is on.
    */
   public void abort(Person person, String word) {
-    List<String> targets =
-        configuration.incidents().drillTargets().stream()
-            .filter(target -> ask(target, workflow -> workflow.abortedBy(word)).orElse(false))
-            .toList();
+    List<String> marked = abortedBy(word, configuration.incidents().drillTargets());
+    List<String> targets = marked.isEmpty() ? abortedBy(word, unmarked()) : marked;
     if (targets.isEmpty()) {
       RunbookException none =
           new RunbookException(
@@ -142,6 +143,29 @@ public final class Drills {
                 workflow.abort(word, person.name());
                 return true;
               });
+    }
+  }
+
+  private List<String> abortedBy(String word, Collection<String> targets) {
+    return targets.stream()
+        .filter(target -> ask(target, workflow -> workflow.abortedBy(word)).orElse(false))
+        .toList();
+  }
+
+  /** Targets that have had drills and are no longer marked for them; one may still be on. */
+  private List<String> unmarked() {
+    List<String> marked =
+        configuration.incidents().drillTargets().stream().map(DrillWorkflow::idOf).toList();
+    String open = "WorkflowType = '" + DrillWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
+    try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(open)) {
+      return found
+          .map(one -> one.getExecution().getWorkflowId())
+          .filter(id -> !marked.contains(id))
+          .map(id -> id.substring(id.indexOf(':') + 1))
+          .distinct()
+          .toList();
+    } catch (RuntimeException e) {
+      throw TemporalFailures.ofServer(e, "");
     }
   }
 

@@ -16,6 +16,7 @@ import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.json.Json;
 import dev.tasuki.policy.Allowances;
+import dev.tasuki.policy.GoneNames;
 import dev.tasuki.policy.IncidentNames;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -50,6 +51,7 @@ public final class Incidents {
   private final Absences absences;
   private final IncidentViewers viewers;
   private final IncidentNames names;
+  private final GoneNames gone;
   private final Signer signer;
   private final Verifier keys;
   private final Journal journal;
@@ -71,6 +73,7 @@ public final class Incidents {
     this.absences = absences;
     this.viewers = new IncidentViewers(allowances, new TargetLookup(configuration));
     this.names = new IncidentNames(configuration);
+    this.gone = new GoneNames(configuration);
     this.signer = signer;
     this.keys = configuration.keys().verifier();
     this.journal = journal;
@@ -133,7 +136,8 @@ public final class Incidents {
               command instanceof IncidentCommand.Join it ? join(person, view, it) : command,
               person,
               clickId,
-              now());
+              now(),
+              gone.in(view, now()));
       Signed<IncidentRecord> signed = signer.sign(order);
       record(
           IncidentEntries.sent(

@@ -167,16 +167,20 @@ final class Commanders {
     };
   }
 
-  /** Where the commander is silent anybody may step in, since those who are called may be too. */
+  /**
+   * Where the commander is silent or gone anybody may step in, since those who are called may be
+   * too.
+   */
   private boolean mayTake(Person person) {
     return !incident.commands(person)
-        && offer()
-            .filter(
-                it ->
-                    it.why().equals(Offer.SILENT)
-                        || it.to().isEmpty()
-                        || IncidentContext.isAmong(person, it.to()))
-            .isPresent();
+        && (incident.commanderIsGone()
+            || offer()
+                .filter(
+                    it ->
+                        it.why().equals(Offer.SILENT)
+                            || it.to().isEmpty()
+                            || IncidentContext.isAmong(person, it.to()))
+                .isPresent());
   }
 
   /** With all who have been called for it since. */

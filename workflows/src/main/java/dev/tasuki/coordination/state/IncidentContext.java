@@ -56,6 +56,10 @@ final class IncidentContext {
   final IncidentOrigin origin;
   final IncidentMemory memory;
   Instant now;
+
+  /** As the command that is being checked says: see {@link IncidentRecord#gone}. */
+  List<String> gone = List.of();
+
   private int logBytes;
 
   IncidentContext(String id, IncidentOrigin origin, IncidentMemory memory, Instant now) {
@@ -84,6 +88,10 @@ final class IncidentContext {
     return commander().contains(person.name());
   }
 
+  boolean commanderIsGone() {
+    return commander().stream().anyMatch(gone::contains);
+  }
+
   /** Until somebody has answered, any person may. */
   void requireCommander(Person person, boolean orDeputy) {
     if (origin.opening().drill() && person.name().startsWith(DRILL_CONTROL)) {
@@ -93,6 +101,11 @@ final class IncidentContext {
     if (!commands(person)
         && !deputy
         && !(commander().isEmpty() && IncidentRecord.isHuman(person))) {
+      if (commanderIsGone()) {
+        throw refused(
+            "only the commander may do this, and tasuki.yml no longer lets \"%s\" command; say take to take the command"
+                .formatted(commander().getFirst()));
+      }
       throw refused(
           commander().isEmpty()
               ? "only a person may do this"

@@ -88,6 +88,7 @@ public final class IncidentMachine {
     if (outsider || !order.incident().equals(incident.id)) {
       throw IncidentIds.unknown(order.incident());
     }
+    incident.gone = order.gone();
     return orders.plan(order.person(), order.command());
   }
 

@@ -89,11 +89,14 @@ final class OutsideDuties {
     return () -> answer(clock, person, reported.proof(), false);
   }
 
-  /** By its owner; by the commander where it has none, or none that may know of the incident. */
+  /**
+   * By its owner; by the commander where it has none, none that may know of it, or one that is
+   * gone.
+   */
   Runnable waive(Person person, IncidentCommand.Waive waive) {
     DutyClock clock = unanswered(waive.duty());
     List<String> owner = owner(clock);
-    if (owner.isEmpty()) {
+    if (incident.gone.containsAll(owner)) {
       incident.requireCommander(person, false);
     } else if (!IncidentContext.isAmong(person, owner)) {
       throw refused("only \"%s\" may waive this duty".formatted(owner.getFirst()));

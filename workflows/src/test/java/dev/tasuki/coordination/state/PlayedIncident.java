@@ -44,6 +44,9 @@ public final class PlayedIncident {
   /** What was sent, each as {@code MINUTE way kind recipients}. */
   final List<String> sent = new ArrayList<>();
 
+  /** Whom the starter no longer finds in tasuki.yml. */
+  final List<String> gone = new ArrayList<>();
+
   final List<String> keys = new ArrayList<>();
   final List<CallWay> down = new ArrayList<>();
 
@@ -111,7 +114,7 @@ public final class PlayedIncident {
   }
 
   Answer say(Person person, IncidentCommand command, String click) {
-    IncidentRecord order = new IncidentRecord(ID, command, person, click, now);
+    IncidentRecord order = new IncidentRecord(ID, command, person, click, now, gone);
     String before = Json.write(machine.memory());
     machine.check(order, now);
     if (!before.equals(Json.write(machine.memory()))) {
