@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.given.GivenInputs;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +59,7 @@ public final class Inputs {
     }
     List<String> complaints = GivenInputs.complaints(inputs, given);
     if (!complaints.isEmpty()) {
-      throw invalid(action, String.join("; ", complaints.stream().limit(MOST_COMPLAINTS).toList()));
+      throw invalid(action, String.join("; ", ShortList.of(complaints, MOST_COMPLAINTS)));
     }
     try {
       return Json.convert(complete, contract.input());

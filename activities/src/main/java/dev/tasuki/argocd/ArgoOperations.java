@@ -10,6 +10,7 @@ import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -198,8 +199,7 @@ final class ArgoOperations {
             .map(
                 resource ->
                     "%s %s: %s".formatted(resource.kind(), resource.name(), resource.message()))
-            .limit(3)
             .toList();
-    return failed.isEmpty() ? "" : "; " + String.join("; ", failed);
+    return failed.isEmpty() ? "" : "; " + String.join("; ", ShortList.of(failed, 3));
   }
 }

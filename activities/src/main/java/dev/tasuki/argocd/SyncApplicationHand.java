@@ -9,6 +9,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.InstantSource;
@@ -43,8 +44,7 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
           pruned.isEmpty()
               ? "as Argo CD sees it now, nothing is deleted"
               : "deletes %d object(s): %s"
-                  .formatted(
-                      pruned.size(), String.join(", ", pruned.stream().limit(SHOWN).toList())));
+                  .formatted(pruned.size(), String.join(", ", ShortList.of(pruned, SHOWN))));
     }
     if (input.force()) {
       effects.add("what cannot be changed in place is deleted and made anew");

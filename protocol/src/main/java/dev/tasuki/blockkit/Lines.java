@@ -4,6 +4,7 @@ import dev.tasuki.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Puts whole lines into one section; says how many did not fit. */
 public final class Lines {
@@ -51,5 +52,25 @@ public final class Lines {
       blocks.add(Block.Section.of(text.toString()));
     }
     return blocks;
+  }
+
+  /** The first {@code most} lines, and then one that counts the rest, if there is any. */
+  public static List<String> first(List<String> lines, int most, Messages messages) {
+    return first(lines, most, messages, more -> more);
+  }
+
+  /** The same for blocks. */
+  public static List<Block> firstBlocks(List<Block> blocks, int most, Messages messages) {
+    return first(blocks, most, messages, Block.Context::of);
+  }
+
+  private static <T> List<T> first(
+      List<T> all, int most, Messages messages, Function<String, T> note) {
+    if (all.size() <= most) {
+      return all;
+    }
+    List<T> shown = new ArrayList<>(all.subList(0, most));
+    shown.add(note.apply(messages.text("more", Integer.toString(all.size() - most))));
+    return shown;
   }
 }

@@ -45,7 +45,7 @@ public final class IncidentMessages {
 
   /** Those of the card. */
   public List<Block> blocks(IncidentView view, Instant now) {
-    List<Block> last = new ArrayList<>(questions(view));
+    List<Block> last = new ArrayList<>(Lines.firstBlocks(questions(view), MOST_QUESTIONS, texts));
     last.add(
         new Block.Actions(
             "incident", words(view).stream().map(word -> button(view, word)).toList()));
@@ -90,7 +90,6 @@ public final class IncidentMessages {
                                         RunButtons.DETAILS,
                                         run.id())
                                     .primary())))
-        .limit(MOST_QUESTIONS)
         .toList();
   }
 

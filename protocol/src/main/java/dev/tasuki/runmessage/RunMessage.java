@@ -114,7 +114,9 @@ public final class RunMessage {
       lines.add(
           messages.text(view.state().ended() ? "run.result" : "run.now", now(view, messages)));
     }
-    waits.stream().limit(2).forEach(wait -> lines.add(messages.text("run.waiting", wait)));
+    lines.addAll(
+        Lines.first(
+            waits.stream().map(wait -> messages.text("run.waiting", wait)).toList(), 2, messages));
     return lines;
   }
 
@@ -201,10 +203,8 @@ public final class RunMessage {
               : button(view, "button.pause", RunButtons.PAUSE));
       buttons.add(button(view, "button.stop", RunButtons.STOP));
     }
-    List<Block> blocks = new ArrayList<>();
-    view.proposals().stream()
-        .limit(MOST_PROPOSALS)
-        .forEach(next -> blocks.add(proposal(view, next)));
+    List<Block> proposals = view.proposals().stream().map(next -> proposal(view, next)).toList();
+    List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, messages));
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
   }
@@ -262,11 +262,12 @@ public final class RunMessage {
       parts.add(messages.text("run.approvers", SlackText.line(String.join(", ", approvers), 100)));
     }
     parts.add(messages.text("run.started", SlackText.date(view.started())));
-    view.notes().stream()
-        .filter(note -> !note.startsWith(ChatNotes.FAILED))
-        .limit(3)
-        .map(n -> said(n, LONGEST_LINE))
-        .forEach(parts::add);
+    List<String> notes =
+        view.notes().stream()
+            .filter(note -> !note.startsWith(ChatNotes.FAILED))
+            .map(n -> said(n, LONGEST_LINE))
+            .toList();
+    parts.addAll(Lines.first(notes, 3, messages));
     return parts;
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.runmessage;
 
+import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** What a question says of each step that its approval covers. */
 record StepLines(Messages messages) {
@@ -37,10 +37,7 @@ record StepLines(Messages messages) {
                                 : aside.path(),
                             LONGEST),
                         SlackText.code(aside.action(), LONGEST),
-                        aside.input().entrySet().stream()
-                            .limit(MOST_FACTS)
-                            .map(StepLines::fact)
-                            .collect(Collectors.joining(", ")))));
+                        listed(aside.input()))));
     int more = question.asides().size() - MOST_ASIDES;
     if (more > 0) {
       lines.add(messages.text("aside.more", Integer.toString(more)));
@@ -59,14 +56,16 @@ record StepLines(Messages messages) {
             SlackText.code(step.action(), LONGEST),
             messages.text("risk." + QuestionMessage.risk(step.risk()).word()),
             messages.text("fidelity." + fidelity(step))));
-    step.effects().stream()
-        .filter(
-            effect ->
-                whole
-                    || step.effects().size() > 1
-                    || !QuestionMessage.chiefEffects(question).contains(effect))
-        .limit(MOST_EFFECTS)
-        .forEach(effect -> lines.add("• " + effect(effect, LONGEST / 2)));
+    List<String> effects =
+        step.effects().stream()
+            .filter(
+                effect ->
+                    whole
+                        || step.effects().size() > 1
+                        || !QuestionMessage.chiefEffects(question).contains(effect))
+            .map(effect -> "• " + effect(effect, LONGEST / 2))
+            .toList();
+    lines.addAll(Lines.first(effects, MOST_EFFECTS, messages));
     facts("step.input", whole ? step.input() : unsaid(step.input(), question))
         .ifPresent(lines::add);
     facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
@@ -110,12 +109,12 @@ record StepLines(Messages messages) {
     if (facts.isEmpty()) {
       return Optional.empty();
     }
-    String text =
-        facts.entrySet().stream()
-            .limit(MOST_FACTS)
-            .map(StepLines::fact)
-            .collect(Collectors.joining(", "));
-    return Optional.of(messages.text(key, text));
+    return Optional.of(messages.text(key, listed(facts)));
+  }
+
+  private String listed(SortedMap<String, Object> facts) {
+    List<String> all = facts.entrySet().stream().map(StepLines::fact).toList();
+    return String.join(", ", Lines.first(all, MOST_FACTS, messages));
   }
 
   private static String fact(Map.Entry<String, Object> fact) {

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.ShortList;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.time.InstantSource;
@@ -35,9 +36,10 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
     effects.add(
         "runs a Job of %s in %s, which asks %d target(s) and then ends"
             .formatted(image.reference(), input.namespace(), targets.size()));
-    targets.stream()
-        .limit(SHOWN_TARGETS)
-        .forEach(target -> effects.add(String.join(" ", target.argv())));
+    effects.addAll(
+        ShortList.of(
+            targets.stream().map(target -> String.join(" ", target.argv())).toList(),
+            SHOWN_TARGETS));
     return job(input, image, targets, attempt)
         .prepare(
             contract().name(),

@@ -4,6 +4,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.DrainNode.Evicted;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.PodFields;
+import dev.tasuki.message.ShortList;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,9 +123,8 @@ final class DrainLedger {
                             PodFields.nameOf(drained.pod()),
                             drained.budget(),
                             AnswerLimits.text(drained.reason())))
-            .limit(3)
             .toList();
-    return waiting.isEmpty() ? count : count + "; " + String.join("; ", waiting);
+    return waiting.isEmpty() ? count : count + "; " + String.join("; ", ShortList.of(waiting, 3));
   }
 
   private static String key(Pod pod) {

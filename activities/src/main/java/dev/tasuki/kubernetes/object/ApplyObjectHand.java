@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.kubernetes.ApplyObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Makes an object be as a manifest says. */
 public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<Input, Output> {
@@ -208,7 +208,7 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
             .formatted(
                 contract().name(),
                 place(input).shown(),
-                owned.stream().map(Ownership::owned).limit(10).collect(Collectors.joining(", ")),
+                String.join(", ", ShortList.of(owned.stream().map(Ownership::owned).toList(), 10)),
                 hint));
   }
 }

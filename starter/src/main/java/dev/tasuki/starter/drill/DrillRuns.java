@@ -10,6 +10,7 @@ import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.drill.DrillRecord;
 import dev.tasuki.incident.drill.Inject;
 import dev.tasuki.incident.text.Bookkeeping;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
@@ -168,12 +169,14 @@ final class DrillRuns {
   }
 
   private static List<String> standing(RunView view, Predicate<RunView.Change> stands) {
-    return view.changes().stream()
-        .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
-        .map(
-            change ->
-                "%s has not taken back: %s".formatted(view.id(), Bounded.line(change.what(), 200)))
-        .limit(20)
-        .toList();
+    return ShortList.of(
+        view.changes().stream()
+            .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
+            .map(
+                change ->
+                    "%s has not taken back: %s"
+                        .formatted(view.id(), Bounded.line(change.what(), 200)))
+            .toList(),
+        20);
   }
 }

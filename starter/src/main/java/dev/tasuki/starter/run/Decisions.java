@@ -5,6 +5,7 @@ import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.ReviewRequest;
 import dev.tasuki.configuration.Verb;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -276,9 +277,8 @@ public final class Decisions {
     lines.add(what);
     lines.add("open now: revision " + open.revision() + ", digest " + open.digest());
     lines.add("asks: " + Bounded.line(open.ask(), 300));
-    open.steps().stream().limit(20).forEach(step -> lines.add(line(step)));
-    open.differences().stream()
-        .limit(20)
+    lines.addAll(ShortList.of(open.steps().stream().map(Decisions::line).toList(), 20));
+    ShortList.of(open.differences(), 20)
         .forEach(difference -> lines.add(Bounded.line(difference, 300)));
     return new RunbookException(RunbookError.QUESTION_CHANGED, String.join("\n- ", lines));
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.api.RunSummary;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunState;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,7 +125,7 @@ public final class RunIndex {
               + "\" begins the ids of "
               + found.size()
               + " runs; write more of one of: "
-              + found.stream().limit(5).collect(Collectors.joining(", ")));
+              + String.join(", ", ShortList.of(found, 5)));
     }
     return found.getFirst();
   }

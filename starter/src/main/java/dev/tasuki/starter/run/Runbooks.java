@@ -2,13 +2,13 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.library.BundleOrigin;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** The runbooks that can be started. */
 public interface Runbooks {
@@ -57,7 +57,7 @@ public interface Runbooks {
 
   private String leftOutInWords() {
     String files =
-        leftOut().stream().limit(3).map(Diagnosis::text).collect(Collectors.joining(". "));
+        String.join(". ", ShortList.of(leftOut().stream().map(Diagnosis::text).toList(), 3));
     return files.isEmpty() ? "" : ". " + files;
   }
 }

@@ -24,7 +24,6 @@ import java.util.concurrent.Callable;
 
 /** The breakers of each target, in Temporal. */
 public final class TemporalBreakers {
-  private static final int LISTED = 100;
   private static final String OPEN =
       "WorkflowType = '" + BreakerWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
 
@@ -36,9 +35,9 @@ public final class TemporalBreakers {
     this.temporal = temporal;
   }
 
-  /** Targets on which alerts have started something of late, sorted; at most 100. */
+  /** Targets on which alerts have started something of late, sorted. */
   List<String> targets() {
-    return temporal.list(OPEN, LISTED).stream()
+    return temporal.list(OPEN, Integer.MAX_VALUE).stream()
         .map(found -> BreakerWorkflow.targetOf(found.getExecution().getWorkflowId()))
         .distinct()
         .sorted()

@@ -32,6 +32,7 @@ import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -195,9 +196,12 @@ final class IncidentOrders {
           RunbookError.CLOSING_REFUSED,
           Stream.concat(
                   Stream.of("something is still open; end or settle it first"),
-                  obstacles.stream()
-                      .limit(LINKS)
-                      .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH)))
+                  ShortList.of(
+                      obstacles.stream()
+                          .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH))
+                          .toList(),
+                      LINKS)
+                      .stream())
               .collect(Collectors.joining("\n- ")));
     }
   }

@@ -217,6 +217,9 @@ record IncidentDialog(
           IncidentText.of(view, clock.instant(), asked.language(), configuration.zone()).headline();
       blocks.add(Block.Row.of(SlackText.line(headline, 300), messages.button(view, "show")));
     }
+    if (open.size() > MOST_LISTED) {
+      blocks.add(Block.Context.of(asked.text("more", Integer.toString(open.size() - MOST_LISTED))));
+    }
     blocks.add(
         new Block.Actions(
             "open", List.of(Block.Button.of(messages.label("open"), OpeningDialog.FORM, "open"))));

@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.StartRequest;
+import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.message.Messages;
@@ -69,7 +70,8 @@ final class PlanWords {
     List<String> changes = plan.changes().stream().map(this::change).distinct().toList();
     changes.stream().limit(MOST).forEach(change -> lines.add("• " + change));
     more(lines, changes.size());
-    plan.gates().stream().map(this::gate).distinct().limit(MOST).forEach(lines::add);
+    lines.addAll(
+        Lines.first(plan.gates().stream().map(this::gate).distinct().toList(), MOST, messages));
     if (!plan.open().isEmpty()) {
       lines.add(messages.text("start.open"));
       plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + open(open)));

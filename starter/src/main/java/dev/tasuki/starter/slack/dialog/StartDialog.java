@@ -164,9 +164,12 @@ record StartDialog(
     if (!answer.open().isEmpty()) {
       lines.add(visit.text("start.open"));
     }
-    answer.open().stream()
-        .limit(5)
-        .forEach(open -> lines.add("• " + new PlanWords(visit.texts()).open(open)));
+    PlanWords words = new PlanWords(visit.texts());
+    lines.addAll(
+        Lines.first(
+            answer.open().stream().map(open -> "• " + words.open(open)).toList(),
+            5,
+            visit.texts()));
     return SlackReply.Said.of(
         lines,
         List.of(
