@@ -260,7 +260,8 @@ public final class HandsActivity implements DynamicActivity {
       return credentials.checkRun(call, caller);
     } catch (RuntimeException e) {
       if (e instanceof RunbookException refused
-          && refused.error().category() == ErrorCategory.DENIED) {
+          && (refused.error().category() == ErrorCategory.DENIED
+              || refused.error() == RunbookError.APPROVAL_STALE)) {
         LOG.warn(
             "{}: {} of run \"{}\" refused: {}",
             refused.error().id(),

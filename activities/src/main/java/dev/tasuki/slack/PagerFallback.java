@@ -94,11 +94,7 @@ final class PagerFallback {
     for (RunView.Question question : view.questions()) {
       String key = QuestionKey.of(question).text();
       if (!announcement.messages().containsKey(key)) {
-        needs.add(
-            new Need(
-                key,
-                question.asked(),
-                question.approvals().stream().flatMap(List::stream).distinct().toList()));
+        needs.add(new Need(key, question.asked(), question.awaited()));
       }
     }
     // Who paused a run knows of it.

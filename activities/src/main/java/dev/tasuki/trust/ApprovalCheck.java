@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,6 +54,7 @@ final class ApprovalCheck {
               .asMap());
 
   private final Function<GateRequest, GatePolicy> policy;
+  private final Trust.Approvers approvers;
   private final Function<String, Optional<Target>> places;
   private final Function<String, Optional<String>> severities;
   private final InstantSource clock;
@@ -60,12 +62,14 @@ final class ApprovalCheck {
   ApprovalCheck(
       Verifier verifier,
       Function<GateRequest, GatePolicy> policy,
+      Trust.Approvers approvers,
       Function<String, Optional<Target>> places,
       Function<String, Optional<String>> severities,
       InstantSource clock) {
     this.severities = severities;
     this.verifier = verifier;
     this.policy = policy;
+    this.approvers = approvers;
     this.places = places;
     this.clock = clock;
   }
@@ -75,7 +79,8 @@ final class ApprovalCheck {
    *
    * @return who approved, sorted
    * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}; {@code
-   *     APPROVAL_STALE} where it was enough at another severity of the run's incident
+   *     APPROVAL_STALE} where the approvals are genuine and not enough by today's members, policy
+   *     or severity, so that the run asks again
    */
   List<String> check(
       ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
@@ -100,16 +105,15 @@ final class ApprovalCheck {
       if (now.isEmpty()) {
         throw e;
       }
-      List<String> approvers =
-          atAnySeverity(call, action, asked, start, changed).orElseThrow(() -> e);
+      List<String> names = atAnySeverity(call, action, asked, start, changed).orElseThrow(() -> e);
       // Nobody can be asked anew about what takes back, and it must not stay undone for that.
       if (proof.aside()) {
-        return approvers;
+        return names;
       }
       throw new RunbookException(
           RunbookError.APPROVAL_STALE,
           "the incident is %s now, and at that severity the approval of %s is not enough"
-              .formatted(now.get(), String.join(", ", approvers)),
+              .formatted(now.get(), String.join(", ", names)),
           e);
     }
   }
@@ -135,11 +139,29 @@ final class ApprovalCheck {
       return List.of();
     }
     List<DecisionRecord> decisions = decisions(call, proof);
-    checkPeople(call, request, needed, decisions, start, changed);
-    if (!proof.aside()) {
-      checkAge(call, decisions);
+    List<Approval> signed =
+        decisions.stream().map(one -> approval(call, one, start, changed)).toList();
+    if (proof.aside()) {
+      return takingBack(call, request, needed, signed);
     }
-    return decisions.stream().map(one -> one.person().name()).distinct().sorted().toList();
+    List<Approval> current =
+        signed.stream().flatMap(one -> current(one, call, start).stream()).toList();
+    if (!enough(needed, current)) {
+      List<String> voided =
+          signed.stream()
+              .filter(one -> counts(one, needed))
+              .filter(one -> current(one, call, start).filter(it -> counts(it, needed)).isEmpty())
+              .map(one -> one.person().name())
+              .toList();
+      throw new RunbookException(
+          RunbookError.APPROVAL_STALE,
+          voided.isEmpty()
+              ? notEnough(request, current)
+              : "the approval of %s no longer counts, since tasuki.yml no longer lets them give it"
+                  .formatted(String.join(", ", voided)));
+    }
+    checkAge(call, decisions);
+    return names(current);
   }
 
   private static void checkQuestion(
@@ -236,48 +258,76 @@ final class ApprovalCheck {
         start.occasion().flatMap(Occasion::severity));
   }
 
-  private void checkPeople(
-      ActionCall call,
-      GateRequest request,
-      GatePolicy needed,
-      List<DecisionRecord> decisions,
-      StartRecord start,
-      ChangedBy changed) {
-    if (decisions.stream().anyMatch(decision -> passesAlone(decision, needed))) {
-      return;
+  /**
+   * A verified decision.
+   *
+   * @param alone whether it was given as break-glass, with a reason
+   * @param independent false for whoever asked for the run or changed an input of the step
+   */
+  private record Approval(Person person, Instant at, boolean alone, boolean independent) {}
+
+  private static Approval approval(
+      ActionCall call, DecisionRecord decision, StartRecord start, ChangedBy changed) {
+    String name = decision.person().name();
+    boolean alone = decision.breakGlass() && !decision.reason().isBlank();
+    boolean requester = name.equals(start.requester().name());
+    boolean changer = changed.people().contains(name);
+    if (requester && !alone) {
+      throw unproven(call, name + " asked for the run and cannot approve it");
     }
-    List<Person> people = new ArrayList<>();
-    for (DecisionRecord decision : decisions) {
-      Person person = decision.person();
-      if (person.name().equals(start.requester().name())) {
-        throw unproven(call, person.name() + " asked for the run and cannot approve it");
-      }
-      if (changed.people().contains(person.name())) {
-        throw unproven(call, person.name() + " changed an input of the step and cannot approve it");
-      }
-      if (people.stream().noneMatch(other -> other.name().equals(person.name()))) {
-        people.add(person);
-      }
+    if (changer && !alone) {
+      throw unproven(call, name + " changed an input of the step and cannot approve it");
     }
-    // Whether time was up is the run's to know; who may decide then is configured here all the
-    // same.
-    if (!Quorum.reached(needed.escalated(), people)) {
-      throw unproven(
-          call,
-          "by this worker's policy %s is not enough for what is %s in %s"
-              .formatted(
-                  people.isEmpty() ? "nobody" : String.join(", ", names(people)),
-                  request.risk().word(),
-                  request.target().environment()));
-    }
+    return new Approval(decision.person(), decision.at(), alone, !requester && !changer);
   }
 
-  private static boolean passesAlone(DecisionRecord decision, GatePolicy policy) {
-    return decision.breakGlass()
-        && !decision.reason().isBlank()
+  private Optional<Approval> current(Approval signed, ActionCall call, StartRecord start) {
+    return approvers
+        .of(signed.person(), signed.at(), call.run().runbook(), start.target().environment())
+        .map(person -> new Approval(person, signed.at(), signed.alone(), signed.independent()));
+  }
+
+  /**
+   * Nobody can be asked again about an undo, and a change must not stay in place because its
+   * approver has left or more approvals are needed now. So one approval is enough, as it was
+   * signed.
+   */
+  private static List<String> takingBack(
+      ActionCall call, GateRequest request, GatePolicy needed, List<Approval> signed) {
+    if (signed.stream().noneMatch(one -> counts(one, needed))) {
+      throw unproven(call, notEnough(request, signed));
+    }
+    return names(signed);
+  }
+
+  // Whether time was up is the run's to know; who may decide then is configured here all the same.
+  private static boolean enough(GatePolicy needed, List<Approval> approvals) {
+    Map<String, Person> people = new TreeMap<>();
+    approvals.stream()
+        .filter(Approval::independent)
+        .forEach(one -> people.putIfAbsent(one.person().name(), one.person()));
+    return approvals.stream().anyMatch(one -> passesAlone(one, needed))
+        || Quorum.reached(needed.escalated(), List.copyOf(people.values()));
+  }
+
+  private static boolean counts(Approval approval, GatePolicy needed) {
+    return passesAlone(approval, needed)
+        || (approval.independent() && Quorum.mayDecide(needed.escalated(), approval.person()));
+  }
+
+  private static String notEnough(GateRequest request, List<Approval> approvals) {
+    return "by this worker's policy %s is not enough for what is %s in %s"
+        .formatted(
+            approvals.isEmpty() ? "nobody" : String.join(", ", names(approvals)),
+            request.risk().word(),
+            request.target().environment());
+  }
+
+  private static boolean passesAlone(Approval approval, GatePolicy policy) {
+    return approval.alone()
         && policy
             .breakGlass()
-            .filter(rule -> decision.person().groups().contains(rule.group()))
+            .filter(rule -> approval.person().groups().contains(rule.group()))
             .isPresent();
   }
 
@@ -308,8 +358,8 @@ final class ApprovalCheck {
         : Target.none();
   }
 
-  private static List<String> names(List<Person> people) {
-    return people.stream().map(Person::name).toList();
+  private static List<String> names(List<Approval> approvals) {
+    return approvals.stream().map(one -> one.person().name()).distinct().sorted().toList();
   }
 
   private static RunbookException unproven(ActionCall call, String why) {

@@ -6,12 +6,15 @@ import dev.tasuki.attempt.GateRequest;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.policy.CurrentApprovers;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.record.Person;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
 import dev.tasuki.signature.Verifier;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +42,17 @@ public final class Trust implements Credentials {
         StartRecord signed, String action, Target target, Map<String, Object> input) {}
   }
 
+  /** As {@link CurrentApprovers#of}. */
+  @FunctionalInterface
+  public interface Approvers {
+    Optional<Person> of(Person signed, Instant at, String runbook, String environment);
+  }
+
   /**
    * A worker's trust.
    *
    * @param policy the worker's own: who may pass a gate
+   * @param approvers the worker's own: whose approvals still count
    * @param places the worker's own: the configured cluster or account of a name
    * @param severities the present one of an incident, by its id; empty where it does not matter
    * @param taskQueue that runs of ours are on
@@ -51,6 +61,7 @@ public final class Trust implements Credentials {
       Verifier verifier,
       RunHistories histories,
       Function<GateRequest, GatePolicy> policy,
+      Approvers approvers,
       Function<String, Optional<Target>> places,
       Function<String, Optional<String>> severities,
       TargetRule reachable,
@@ -59,7 +70,7 @@ public final class Trust implements Credentials {
     this.verifier = verifier;
     this.reachable = reachable;
     this.lineage = new SignedStarts(verifier, histories, taskQueue);
-    this.approvals = new ApprovalCheck(verifier, policy, places, severities, clock);
+    this.approvals = new ApprovalCheck(verifier, policy, approvers, places, severities, clock);
   }
 
   @Override

@@ -40,6 +40,10 @@ class ApprovalCheckTest {
     assertRefused(code, () -> change(proof)).hasMessageContaining(why);
   }
 
+  private void askedAgain(GateProof proof, String why) {
+    refused(Optional.of(proof), RunbookError.APPROVAL_STALE, why);
+  }
+
   private void change(Optional<GateProof> proof) {
     run.trust(now).checkChange(run.call(proof), run.contract(), run.caller());
   }
@@ -91,7 +95,7 @@ class ApprovalCheckTest {
   @Test
   void aDisruptiveStepWithoutAnApprovalDoesNotRun() {
     refused(Optional.empty(), RunbookError.APPROVAL_UNPROVEN, "no approval comes with it");
-    refused(run.approvedBy(), "nobody is not enough");
+    askedAgain(run.approvedBy(), "nobody is not enough");
   }
 
   @Test
@@ -100,7 +104,7 @@ class ApprovalCheckTest {
         Optional.of(
             new ContainFirst(
                 List.of("kubernetes.cordon"), List.of(), "@csirt", Duration.ofHours(1)));
-    refused(run.approvedBy(), "nobody is not enough");
+    askedAgain(run.approvedBy(), "nobody is not enough");
     run.contained =
         Optional.of(
             new ContainFirst(
@@ -123,7 +127,7 @@ class ApprovalCheckTest {
     run.raised = Optional.of(Risk.READ);
     refused(Optional.empty(), RunbookError.APPROVAL_UNPROVEN, "it is disruptive");
     run.raised = Optional.of(Risk.DANGEROUS);
-    refused(run.approvedBy(Forgery.HANAKO), "hanako is not enough for what is dangerous");
+    askedAgain(run.approvedBy(Forgery.HANAKO), "hanako is not enough for what is dangerous");
     allowed(run.approvedBy(Forgery.HANAKO, Forgery.TARO));
   }
 
@@ -252,13 +256,53 @@ class ApprovalCheckTest {
 
   @Test
   void groupsCountAsSigned() {
-    refused(run.approvedBy(Forgery.STRANGER), "jiro is not enough");
+    askedAgain(run.approvedBy(Forgery.STRANGER), "jiro is not enough");
     Signed<DecisionRecord> signed = Forgery.KEYS.signer().sign(run.decision(Forgery.STRANGER));
     DecisionRecord promoted = run.decision(new Person("jiro", List.of("@sre")));
     refused(
         Optional.of(with(new Signed<>(promoted, signed.keyId(), signed.signature()))),
         RunbookError.SIGNATURE_REFUSED,
         "does not fit");
+  }
+
+  @Test
+  void theApprovalOfARemovedMemberIsAskedAgain() {
+    run.members.put("hanako", Optional.empty());
+    askedAgain(run.approvedBy(Forgery.HANAKO), "the approval of hanako no longer counts");
+  }
+
+  @Test
+  void theApprovalOfSomebodyWhoLeftTheGroupIsAskedAgain() {
+    run.number = 2;
+    run.members.put("taro", Optional.of(new Person("taro", List.of())));
+    askedAgain(run.approvedBy(Forgery.HANAKO, Forgery.TARO), "approval of taro no longer counts");
+  }
+
+  @Test
+  void aRemovedMemberIsNotNamedWhereTheOthersAreEnough() {
+    run.members.put("taro", Optional.empty());
+    ActionCall call = run.call(Optional.of(run.approvedBy(Forgery.HANAKO, Forgery.TARO)));
+    assertThat(run.trust(now).checkChange(call, run.contract(), run.caller()).approvers())
+        .containsExactly("hanako");
+  }
+
+  @Test
+  void aStricterPolicyAsksAgain() {
+    run.number = 2;
+    askedAgain(run.approvedBy(Forgery.HANAKO), "hanako is not enough");
+    allowed(run.approvedBy(Forgery.HANAKO, Forgery.TARO));
+  }
+
+  @Test
+  void aChangeIsUndoneThoughItsApproverHasLeftAndThePolicyIsStricter() {
+    run.number = 2;
+    run.members.put("hanako", Optional.empty());
+    allowed(takenBack(run.approvedBy(Forgery.HANAKO)));
+  }
+
+  @Test
+  void nothingIsUndoneOnTheWordOfSomebodyWhoNeverWasAnApprover() {
+    refused(takenBack(run.approvedBy(Forgery.STRANGER)), "jiro is not enough");
   }
 
   @Test
@@ -269,13 +313,14 @@ class ApprovalCheckTest {
   @Test
   void onePersonTwiceIsOnePerson() {
     run.raised = Optional.of(Risk.DANGEROUS);
-    refused(run.approvedBy(Forgery.HANAKO, Forgery.HANAKO), "hanako is not enough");
+    askedAgain(run.approvedBy(Forgery.HANAKO, Forgery.HANAKO), "hanako is not enough");
   }
 
   @Test
   void theEnvironmentIsThatOfTheWorkersOwnConfiguration() {
     run.target = new Target("prod-a", "cluster", "prod", "eu-west-1", "staging", "@sales");
-    refused(run.approvedBy(Forgery.STRANGER), "jiro is not enough for what is disruptive in prod");
+    askedAgain(
+        run.approvedBy(Forgery.STRANGER), "jiro is not enough for what is disruptive in prod");
     run.target = Forgery.STAGING;
     allowed(run.approvedBy(Forgery.STRANGER));
   }

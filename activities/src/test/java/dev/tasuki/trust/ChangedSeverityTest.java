@@ -37,9 +37,10 @@ class ChangedSeverityTest {
   }
 
   @Test
-  void whatIsEnoughAtNoSeverityIsUnproven() {
+  void whatIsEnoughAtNoSeverityIsNotBlamedOnTheSeverity() {
     run.startedAt("SEV2").severity = Optional.of("SEV1");
-    assertRefused(RunbookError.APPROVAL_UNPROVEN, () -> change(run.approvedBy(STRANGER)));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> change(run.approvedBy(STRANGER)))
+        .hasMessageContaining("jiro is not enough");
   }
 
   @Test
@@ -57,6 +58,7 @@ class ChangedSeverityTest {
   @Test
   void withoutItsIncidentARunKeepsTheSeverityOfItsStart() {
     run.startedAt("SEV1");
-    assertRefused(RunbookError.APPROVAL_UNPROVEN, () -> change(run.approvedBy(HANAKO)));
+    assertRefused(RunbookError.APPROVAL_STALE, () -> change(run.approvedBy(HANAKO)))
+        .hasMessageContaining("hanako is not enough");
   }
 }

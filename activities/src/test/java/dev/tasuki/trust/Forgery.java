@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,12 @@ final class Forgery implements RunHistories {
 
   /** That of its incident now. */
   Optional<String> severity = Optional.empty();
+
+  /** As this worker's tasuki.yml has them now, by name; anybody else is as signed. */
+  final Map<String, Optional<Person>> members = new HashMap<>();
+
+  /** How many of the owner have to approve what is disruptive in production. */
+  int number = 1;
 
   String firstRunId = "run-1";
   Instant since = NOW;
@@ -323,12 +330,13 @@ final class Forgery implements RunHistories {
                     : request.risk().atLeast(Risk.DANGEROUS)
                             || request.severity().equals(Optional.of("SEV1"))
                         ? List.of(List.of("@sre"), List.of("@sre"))
-                        : List.of(List.of(request.target().owner())),
+                        : Collections.nCopies(number, List.of(request.target().owner())),
                 Duration.ofHours(1),
                 Duration.ofHours(1),
                 List.of(),
                 Optional.empty(),
                 contained),
+        (signed, _, _, _) -> members.getOrDefault(signed.name(), Optional.of(signed)),
         name ->
             List.of(TARGET, STAGING).stream()
                 .filter(place -> place.name().equals(name))

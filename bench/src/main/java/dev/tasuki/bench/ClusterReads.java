@@ -10,6 +10,7 @@ import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.Identity;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.object.GetObjectHand;
+import dev.tasuki.policy.CurrentApprovers;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.trust.ReachableTargets;
@@ -112,6 +113,7 @@ final class ClusterReads {
             Stage.KEYS.verifier(),
             new TemporalHistories(client),
             new GatePolicies(configuration)::of,
+            new CurrentApprovers(configuration)::of,
             new TargetLookup(configuration)::find,
             _ -> Optional.empty(),
             new ReachableTargets(configuration),

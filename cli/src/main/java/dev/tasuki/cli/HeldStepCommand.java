@@ -34,19 +34,17 @@ abstract class HeldStepCommand extends OneRunCommand {
     }
     Api api = api();
     RunPage page = page(api);
+    return send(api, page.view().id(), request(page));
+  }
+
+  CommandRequest request(RunPage page) {
     Held held = held(page);
-    return send(
-        api,
-        page.view().id(),
-        new CommandRequest(
-            held.path(),
-            held.revision(),
-            wayOn(),
-            false,
-            reason,
-            UUID.randomUUID().toString(),
-            fields(),
-            proof(held)));
+    return request(held.path(), held.revision(), proof(held));
+  }
+
+  final CommandRequest request(String path, int revision, String proof) {
+    return new CommandRequest(
+        path, revision, wayOn(), false, reason, UUID.randomUUID().toString(), fields(), proof);
   }
 
   /** What is filled in. */

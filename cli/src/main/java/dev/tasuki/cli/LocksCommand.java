@@ -14,9 +14,18 @@ import picocli.CommandLine.Parameters;
     description = "Who has which lock, what that run waits for, and who waits for the lock.",
     subcommands = LocksCommand.Take.class)
 final class LocksCommand extends ServerCommand {
+  @Option(
+      names = "--page",
+      paramLabel = "N",
+      description = "Which page of 100 locks; 1 by default.")
+  int page = 1;
+
   @Override
   ExitCode execute() {
-    return printList("locks", api().list("locks", LockSummary.class), this::rows);
+    return printList(
+        "locks",
+        api().list(page == 1 ? "locks" : "locks?page=" + page, LockSummary.class),
+        this::rows);
   }
 
   private void rows(TextTable listing, LockSummary lock) {

@@ -1,12 +1,17 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.api.CommandRequest;
+import dev.tasuki.api.RunPage;
 import dev.tasuki.record.WayOn;
 import java.util.List;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "retry", description = "Tries a held step again, also with other inputs.")
+@Command(
+    name = "retry",
+    description =
+        "Tries a held step again, also with other inputs. Given the path of an open approval request, asks it again by the current policy.")
 final class RetryCommand extends HeldStepCommand {
   @Option(
       names = "--input",
@@ -19,6 +24,16 @@ final class RetryCommand extends HeldStepCommand {
   @Override
   WayOn wayOn() {
     return WayOn.RETRY;
+  }
+
+  @Override
+  CommandRequest request(RunPage page) {
+    return page.view().questions().stream()
+        .filter(question -> question.gate().equals(step))
+        .filter(_ -> page.view().held().stream().noneMatch(held -> held.path().equals(step)))
+        .findFirst()
+        .map(question -> request(question.gate(), question.revision(), ""))
+        .orElseGet(() -> super.request(page));
   }
 
   @Override

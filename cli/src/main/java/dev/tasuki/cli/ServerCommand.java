@@ -1,5 +1,6 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.api.RunSummary;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Answer;
 import dev.tasuki.run.TerminalText;
@@ -155,6 +156,12 @@ abstract class ServerCommand extends TerminalCommand {
       reply.value().forEach(one -> rows.accept(listing, one));
       terminal().print(listing.text());
     }
+    String next = TerminalText.line(reply.headers().firstValue(RunSummary.NEXT_PAGE).orElse(""));
+    reply
+        .headers()
+        .firstValue(RunSummary.LEFT_OUT)
+        .ifPresent(
+            more -> terminal().complain(text(name + ".more", TerminalText.line(more), next)));
     return ExitCode.DONE;
   }
 }

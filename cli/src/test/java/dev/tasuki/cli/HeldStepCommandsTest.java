@@ -3,8 +3,10 @@ package dev.tasuki.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.api.CommandRequest;
+import dev.tasuki.api.RunPage;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunView.Question;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +26,19 @@ class HeldStepCommandsTest {
     assertThat(sent.step()).isEqualTo("drain");
     assertThat(sent.revision()).isEqualTo(3);
     assertThat(sent.wayOn()).isEqualTo(WayOn.RETRY);
+  }
+
+  @Test
+  void retryHasAnOpenApprovalRequestAskedAgainOnlyIfItIsNamed() {
+    RunPage page = ShownRun.asking();
+    starter.answer("GET " + ShownRun.RUN, 200, page);
+    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "asked again"));
+    Question open = page.view().questions().getFirst();
+    assertThat(starter.run("retry", "7f3a").code).isNotZero();
+    assertThat(starter.run("retry", "7f3a", open.gate()).code).isZero();
+    CommandRequest sent = starter.sent(CommandRequest.class);
+    assertThat(sent.step()).isEqualTo(open.gate());
+    assertThat(sent.revision()).isEqualTo(open.revision());
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.tasuki.storm.Breaker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,23 @@ class LocksAndBreakersTest {
               assertThat(lines.get(2)).contains("waits, 1", "x:prod-a:1");
               assertThat(lines.get(3)).contains("waits, 2", "x:prod-a:2");
             });
+  }
+
+  @Test
+  void aListOfLocksThatIsCutSaysHowManyFollowAndHowToSeeThem() {
+    starter.answer(
+        "GET /api/v1/locks?page=2",
+        List.of(
+            new LockSummary(
+                "prod-a/nodes",
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(ShownRun.START))),
+        Map.of("Tasuki-Left-Out", "13", "Tasuki-Next-Page", "3"));
+    CommandRun run = starter.run("locks", "--page", "2");
+    assertThat(run.out).contains("prod-a/nodes");
+    assertThat(run.err).contains("13 more", "--page 3");
   }
 
   @Test

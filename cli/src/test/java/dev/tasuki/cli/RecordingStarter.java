@@ -5,6 +5,7 @@ import dev.tasuki.sandbox.standin.LoopbackHttp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -39,6 +40,14 @@ final class RecordingStarter implements AutoCloseable {
     answers.put(
         line,
         LoopbackHttp.Response.text(status, body instanceof String text ? text : Json.write(body)));
+  }
+
+  /** Answers it with status 200, this value and these headers. */
+  void answer(String line, Object body, Map<String, String> headers) {
+    LoopbackHttp.Response plain = LoopbackHttp.Response.text(200, Json.write(body));
+    answers.put(
+        line,
+        new LoopbackHttp.Response(200, plain.contentType(), plain.body(), new TreeMap<>(headers)));
   }
 
   List<String> bodies(String method) {

@@ -38,6 +38,9 @@ public record RunSummary(
   /** Header of a list that goes on: the number of its next page. */
   public static final String NEXT_PAGE = "Tasuki-Next-Page";
 
+  /** Header of a list that is cut: how many entries come after it. */
+  public static final String LEFT_OUT = "Tasuki-Left-Out";
+
   /**
    * Header of a list that may lack old runs: the search attribute that Temporal's namespace lacks.
    */

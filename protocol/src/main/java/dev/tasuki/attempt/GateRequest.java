@@ -32,4 +32,9 @@ public record GateRequest(
   public GateRequest at(String other) {
     return new GateRequest(runbook, gate, risk, target, runbookApprovers, Optional.of(other));
   }
+
+  /** The same about another target. */
+  public GateRequest on(Target other) {
+    return new GateRequest(runbook, gate, risk, other, runbookApprovers, severity);
+  }
 }

@@ -3,7 +3,9 @@ package dev.tasuki.policy;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.record.Person;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 
 /** Whether enough of the right people have approved: each approval by a person of its own. */
 public final class Quorum {
@@ -11,6 +13,35 @@ public final class Quorum {
 
   public static boolean reached(GatePolicy policy, List<Person> approved) {
     return fill(policy.approvals(), 0, new ArrayList<>(approved));
+  }
+
+  /**
+   * The approvals that are still needed, each with the groups of which one member can give it.
+   * Somebody who has approved and is in several groups leaves the choice among them open.
+   */
+  public static List<List<String>> missing(GatePolicy policy, List<Person> approved) {
+    List<List<String>> given = new ArrayList<>();
+    List<List<String>> open = new ArrayList<>();
+    for (List<String> groups : policy.approvals()) {
+      given.add(groups);
+      if (!fill(given, 0, new ArrayList<>(approved))) {
+        open.add(given.removeLast());
+      }
+    }
+    return open.stream().map(groups -> withAlternatives(groups, given, approved)).toList();
+  }
+
+  private static List<String> withAlternatives(
+      List<String> open, List<List<String>> given, List<Person> approved) {
+    SequencedSet<String> groups = new LinkedHashSet<>(open);
+    for (int i = 0; i < given.size(); i++) {
+      List<List<String>> instead = new ArrayList<>(given);
+      instead.set(i, open);
+      if (fill(instead, 0, new ArrayList<>(approved))) {
+        groups.addAll(given.get(i));
+      }
+    }
+    return List.copyOf(groups);
   }
 
   /** Whether the person's word counts towards one of the approvals. */

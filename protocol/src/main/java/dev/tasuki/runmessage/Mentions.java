@@ -47,9 +47,15 @@ public final class Mentions {
     return new Mentions(people, allowances, clock, person);
   }
 
-  /** Those who may answer a question; nobody decides about what they asked for themselves. */
+  /** Those whose approval is still needed; nobody decides about what they asked for themselves. */
   String deciding(RunView view, RunView.Question question) {
-    return text(question.approvals().stream().flatMap(List::stream).distinct().toList(), view);
+    List<String> groups = question.awaited();
+    return text(
+        groups,
+        members(groups).stream()
+            .filter(member -> !member.name().equals(view.requester().name()))
+            .filter(member -> !question.approved().contains(member.name()))
+            .toList());
   }
 
   /** Those who may answer a form. */
@@ -91,14 +97,6 @@ public final class Mentions {
 
   private static List<String> owners(RunView view) {
     return view.target().owner().isEmpty() ? List.of() : List.of(view.target().owner());
-  }
-
-  private String text(List<String> groups, RunView view) {
-    return text(
-        groups,
-        members(groups).stream()
-            .filter(member -> !member.name().equals(view.requester().name()))
-            .toList());
   }
 
   private List<Member> members(Collection<String> groups) {

@@ -11,10 +11,15 @@ import java.util.stream.Collectors;
 final class Policies {
   private Policies() {}
 
-  /** Such as {@code 2 of @sre-oncall}. */
+  /** What is still needed. */
   static String needed(RunView.Question question, Messages messages) {
+    return of(question.missing(), messages);
+  }
+
+  /** Such as {@code 2 of @sre-oncall}. */
+  static String of(List<List<String>> approvals, Messages messages) {
     Map<String, Integer> numbers = new TreeMap<>();
-    for (List<String> groups : question.approvals()) {
+    for (List<String> groups : approvals) {
       numbers.merge(String.join(" / ", groups), 1, Integer::sum);
     }
     return numbers.entrySet().stream()

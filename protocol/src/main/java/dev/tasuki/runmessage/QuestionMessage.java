@@ -219,7 +219,7 @@ public final class QuestionMessage {
   }
 
   private String policy(RunView view, RunView.Question question) {
-    String needed = SlackText.line(Policies.needed(question, messages), LONGEST);
+    String needed = SlackText.line(Policies.of(question.approvals(), messages), LONGEST);
     // Names with a colon are of alerts and schedules, which decide nothing anyway.
     String not =
         Stream.concat(
@@ -296,7 +296,7 @@ public final class QuestionMessage {
     String sofar =
         messages.text(
             "question.progress",
-            Integer.toString(question.approved().size()),
+            Integer.toString(question.given()),
             Integer.toString(question.approvals().size()));
     String who =
         question.approved().isEmpty()
@@ -305,8 +305,7 @@ public final class QuestionMessage {
                 + messages.text(
                     "question.still",
                     SlackText.line(String.join(", ", question.approved()), LONGEST),
-                    Integer.toString(
-                        Math.max(1, question.approvals().size() - question.approved().size())));
+                    SlackText.line(Policies.needed(question, messages), LONGEST));
     return sofar + who;
   }
 }

@@ -151,7 +151,7 @@ public record IncidentRun(
   private static List<Asked> waits(RunView run) {
     List<Asked> waits = new ArrayList<>();
     for (RunView.Question it : run.questions()) {
-      List<String> who = it.approvals().stream().flatMap(List::stream).distinct().toList();
+      List<String> who = it.awaited();
       waits.add(
           new Asked(
               Asked.GATE, it.gate(), it.revision(), it.digest(), cut(it.ask()), who, it.asked()));

@@ -35,7 +35,14 @@ public final class NowText {
     }
     if (!view.questions().isEmpty()) {
       Question first = view.questions().getFirst();
-      return messages.text("now.asks", groups(first.approvals()), first.ask());
+      return first.approved().isEmpty()
+          ? messages.text("now.asks", groups(first.missing()), first.ask())
+          : messages.text(
+              "now.asks.more",
+              groups(first.missing()),
+              first.ask(),
+              first.given(),
+              first.approvals().size());
     }
     List<StepView> under = view.steps().stream().filter(NowText::underWay).toList();
     if (under.isEmpty()) {

@@ -54,7 +54,7 @@ final class QuestionText {
                             TerminalText.line(Sentences.in(line, style.language())))));
     TextColumns table = new TextColumns();
     table.row(label("question.risk"), Cell.of(messages.text("on", question.risk(), place(view))));
-    table.row(label("question.needs"), Cell.of(who(question)));
+    table.row(label("question.needs"), Cell.of(needed(question.approvals())));
     for (int i = 0; i < question.excluded().size(); i++) {
       table.row(
           i == 0 ? label("question.excluded") : Cell.of(""),
@@ -66,6 +66,13 @@ final class QuestionText {
             question.approved().isEmpty()
                 ? messages.text("question.nobody")
                 : String.join(", ", question.approved())));
+    if (!question.approved().isEmpty()) {
+      table.row(
+          label("question.missing"),
+          Cell.of(
+              messages.text(
+                  "question.given", who(question), question.given(), question.approvals().size())));
+    }
     table.row(
         label("question.open"),
         Cell.of(
@@ -95,10 +102,14 @@ final class QuestionText {
     return lines;
   }
 
-  /** Who has to approve, each approval by another person. */
+  /** Who still has to approve, each approval by another person. */
   String who(Question question) {
+    return needed(question.missing());
+  }
+
+  private String needed(List<List<String>> approvals) {
     List<String> needed = new ArrayList<>();
-    for (List<String> groups : question.approvals()) {
+    for (List<String> groups : approvals) {
       needed.add(String.join("/", groups));
     }
     return messages.text("who", needed.size(), String.join(" + ", needed));

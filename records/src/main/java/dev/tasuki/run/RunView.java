@@ -198,6 +198,7 @@ public record RunView(
    * @param asides steps that would take back, or come finally after, what is asked about; the
    *     approval covers them
    * @param excluded who may not decide it, whatever their groups
+   * @param missing the approvals that are still needed, written like {@code approvals}
    */
   public record Question(
       String gate,
@@ -215,7 +216,8 @@ public record RunView(
       boolean escalated,
       String confirm,
       List<Aside> asides,
-      List<Excluded> excluded) {
+      List<Excluded> excluded,
+      List<List<String>> missing) {
     public Question {
       steps = List.copyOf(steps);
       approvals = approvals.stream().map(List::copyOf).toList();
@@ -223,6 +225,56 @@ public record RunView(
       differences = List.copyOf(differences);
       asides = List.copyOf(asides);
       excluded = List.copyOf(excluded);
+      // An open question always lacks one; a worker of an earlier release does not say which.
+      missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
+    }
+
+    /** One that still needs all its approvals. */
+    public Question(
+        String gate,
+        int revision,
+        String digest,
+        String ask,
+        String risk,
+        List<PlannedStep> steps,
+        List<List<String>> approvals,
+        List<String> approved,
+        List<String> differences,
+        Instant asked,
+        Instant expires,
+        int reminders,
+        boolean escalated,
+        String confirm,
+        List<Aside> asides,
+        List<Excluded> excluded) {
+      this(
+          gate,
+          revision,
+          digest,
+          ask,
+          risk,
+          steps,
+          approvals,
+          approved,
+          differences,
+          asked,
+          expires,
+          reminders,
+          escalated,
+          confirm,
+          asides,
+          excluded,
+          approvals);
+    }
+
+    /** How many of the needed approvals it has. */
+    public int given() {
+      return approvals.size() - missing.size();
+    }
+
+    /** The groups of which an approval is still needed. */
+    public List<String> awaited() {
+      return missing.stream().flatMap(List::stream).distinct().toList();
     }
   }
 

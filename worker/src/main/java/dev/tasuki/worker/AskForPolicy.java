@@ -4,18 +4,21 @@ import dev.tasuki.activity.EngineActivity;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateRequest;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.policy.GatePolicies;
 import io.temporal.activity.Activity;
 
-/** Tells a run who may pass its gate, at the severity that its incident has now. */
+/** Tells a run who may pass its gate, by the owner, environment and severity of now. */
 final class AskForPolicy implements EngineActivity<GateRequest, GatePolicy> {
   private final GatePolicies policies;
+  private final TargetLookup targets;
   private final PresentSeverities severities;
 
   AskForPolicy(TasukiConfiguration configuration, PresentSeverities severities) {
     this.severities = severities;
     policies = new GatePolicies(configuration);
+    targets = new TargetLookup(configuration);
   }
 
   @Override
@@ -29,7 +32,9 @@ final class AskForPolicy implements EngineActivity<GateRequest, GatePolicy> {
   }
 
   @Override
-  public GatePolicy run(GateRequest request) {
+  public GatePolicy run(GateRequest asked) {
+    // A run has its target as it was at its start; the change is judged by today's.
+    GateRequest request = targets.find(asked.target().name()).map(asked::on).orElse(asked);
     return policies.of(
         request
             .severity()

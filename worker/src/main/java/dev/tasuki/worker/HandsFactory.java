@@ -37,6 +37,7 @@ import dev.tasuki.pager.PageGroups;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.people.Addressees;
+import dev.tasuki.policy.CurrentApprovers;
 import dev.tasuki.policy.GatePolicies;
 import dev.tasuki.runmessage.Mentions;
 import dev.tasuki.runmessage.MessageContext;
@@ -132,6 +133,7 @@ final class HandsFactory {
         verifier,
         new TemporalHistories(client),
         policies::of,
+        new CurrentApprovers(configuration)::of,
         places::find,
         new PresentSeverities(configuration, incidents)::ofIncident,
         new ReachableTargets(configuration),

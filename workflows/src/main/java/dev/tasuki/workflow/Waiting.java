@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What people have to do for a run to go on, as its memo says it.
@@ -39,12 +40,16 @@ public record Waiting(What what, List<String> who, int number, Instant since) {
     who = List.copyOf(who);
   }
 
-  /** Questions and held steps of a run. */
-  static List<Waiting> of(RunView view) {
+  /**
+   * Questions and held steps of a run.
+   *
+   * @param asked the approvals of a question that count as waited for
+   */
+  static List<Waiting> of(RunView view, Function<RunView.Question, List<List<String>>> asked) {
     SortedMap<String, Waiting> questions = new TreeMap<>();
     for (RunView.Question question : view.questions()) {
       List<String> who =
-          question.approvals().stream().flatMap(Collection::stream).distinct().sorted().toList();
+          asked.apply(question).stream().flatMap(Collection::stream).distinct().sorted().toList();
       add(questions, What.QUESTION, who, question.asked());
     }
     for (RunView.Form form : view.forms()) {

@@ -18,6 +18,9 @@ final class WaitingMemo {
   /** Histories of earlier builds have no events of this. */
   private static final String CHANGE = "tasuki-waiting-memo";
 
+  /** Earlier builds went on naming the groups that had approved already. */
+  private static final String ONLY_MISSING = "tasuki-waiting-only-missing";
+
   private boolean waits;
   private List<Waiting> open = List.of();
   private Optional<Instant> untold = Optional.empty();
@@ -32,7 +35,14 @@ final class WaitingMemo {
   void changed(RunView view) {
     waits = view.state() == RunState.WAITING || view.state() == RunState.HELD;
     if (waits) {
-      open = Waiting.of(view);
+      List<Waiting> all = Waiting.of(view, RunView.Question::approvals);
+      List<Waiting> missing = Waiting.of(view, RunView.Question::missing);
+      open =
+          missing.equals(all)
+                  || Workflow.getVersion(ONLY_MISSING, Workflow.DEFAULT_VERSION, 1)
+                      == Workflow.DEFAULT_VERSION
+              ? all
+              : missing;
       write();
     }
   }

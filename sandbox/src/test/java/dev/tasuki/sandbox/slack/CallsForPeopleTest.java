@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Whoever is needed is called in a new message, and told what became of it. */
@@ -219,11 +220,37 @@ class CallsForPeopleTest {
   }
 
   @Test
+  void aQuestionSaysHowManyEffectsAndInputsItLeavesOut() throws Exception {
+    TreeMap<String, Object> input = new TreeMap<>();
+    IntStream.range(0, 11).forEach(i -> input.put("input" + i, i));
+    List<String> effects = IntStream.range(0, 13).mapToObj(i -> "evicts pod-" + i).toList();
+    RunView.PlannedStep step =
+        new RunView.PlannedStep(
+            "replace/drain",
+            "kubernetes.drain-node",
+            "disruptive",
+            input,
+            new TreeMap<>(),
+            effects,
+            "uncordon",
+            "full");
+    RunView view = Views.asking(now, "Replace n1?", 1);
+    view =
+        Views.replacing(
+            view, Json.write(view.questions().getFirst().steps()), Json.write(List.of(step)));
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(view, new TreeMap<>());
+      assertThat(fixture.question().toString()).contains("… and 5 more", "… and 3 more");
+    }
+  }
+
+  @Test
   void aQuestionSaysWhatChangedHowManyAreStillNeededAndWhatCannotBeUndone() throws Exception {
     RunView view = Views.asking(now, "Replace n1?", 1);
     for (String[] pair :
         new String[][] {
-          {"[[\"@sre-oncall\"]]", "[[\"@sre-oncall\"],[\"@sre-oncall\"],[\"@leads\"]]"},
+          {"\"approvals\":[[", "\"approvals\":[[\"@sre-oncall\"],[\"@leads\"],["},
+          {"\"missing\":[[", "\"missing\":[[\"@leads\"],["},
           {"\"approved\":[]", "\"approved\":[\"aiko\"]"},
           {"\"differences\":[]", "\"differences\":[\"the instance is another one\"]"},
           {"\"confirm\":\"\"", "\"confirm\":\"prod-a\""},
@@ -235,7 +262,7 @@ class CallsForPeopleTest {
       fixture.announce(view, new TreeMap<>());
       assertThat(fixture.question().toString())
           .contains("prod-a · production", "1 of @leads, 2 of @sre-oncall")
-          .contains("1 of 3 approved · ✓ aiko · still needed: 2")
+          .contains("1 of 3 approved · ✓ aiko · still needed: 1 of @leads, 1 of @sre-oncall")
           .contains("asked before:*\n• the instance is another one")
           .contains("disruptive · foreseen by a full dry run", "No undo. It is gone.")
           .contains("type `prod-a`", "tasuki.approve-typed");

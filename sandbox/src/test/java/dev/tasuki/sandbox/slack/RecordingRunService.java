@@ -4,7 +4,6 @@ import dev.tasuki.api.AnswerRequest;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.Links;
-import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.api.RunSummary;
@@ -20,6 +19,7 @@ import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunView;
+import dev.tasuki.starter.run.RunLocks;
 import dev.tasuki.starter.slack.dialog.RunService;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -120,8 +120,8 @@ final class RecordingRunService implements RunService {
   }
 
   @Override
-  public List<LockSummary> locks(Person person) {
-    return List.of();
+  public RunLocks.Page locks(Person person) {
+    return new RunLocks.Page(List.of(), 0);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.tasuki.starter.api;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.tasuki.api.AlertEntry;
+import dev.tasuki.api.RunSummary;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.alert.AlertAnswer;
 import dev.tasuki.starter.alert.AlertEndpoint;
@@ -11,6 +12,7 @@ import dev.tasuki.starter.sender.AlertDelivery;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
@@ -55,20 +57,27 @@ final class AlertRoutes {
 
   /** An entry without a runbook is for those who may view every runbook in production. */
   @Get("/api/v1/alerts")
-  List<AlertEntry> list(
+  HttpResponse<List<AlertEntry>> list(
       HttpRequest<?> request,
       @QueryValue Optional<String> integration,
       @QueryValue Optional<String> outcome,
       @QueryValue Optional<String> name,
       @QueryValue(defaultValue = "50") int limit) {
     Person person = ApiAuthentication.personOf(request);
-    return recent
-        .list()
-        .filter(entry -> integration.stream().allMatch(entry.what().integration()::equals))
-        .filter(entry -> outcome.stream().allMatch(entry.what().outcome()::startsWith))
-        .filter(entry -> name.stream().allMatch(entry.what().alert()::contains))
-        .filter(entry -> viewers.mayView(person, entry.what().runbook(), entry.what().target()))
-        .limit(Math.clamp(limit, 1, 2_000))
-        .toList();
+    List<AlertEntry> all =
+        recent
+            .list()
+            .filter(entry -> integration.stream().allMatch(entry.what().integration()::equals))
+            .filter(entry -> outcome.stream().allMatch(entry.what().outcome()::startsWith))
+            .filter(entry -> name.stream().allMatch(entry.what().alert()::contains))
+            .filter(entry -> viewers.mayView(person, entry.what().runbook(), entry.what().target()))
+            .toList();
+    int shown = Math.min(all.size(), Math.clamp(limit, 1, 2_000));
+    MutableHttpResponse<List<AlertEntry>> answer =
+        HttpResponse.ok(List.copyOf(all.subList(0, shown)));
+    if (shown < all.size()) {
+      answer.header(RunSummary.LEFT_OUT, Integer.toString(all.size() - shown));
+    }
+    return answer;
   }
 }

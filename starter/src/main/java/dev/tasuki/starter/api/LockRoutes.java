@@ -1,17 +1,21 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.api.LockSummary;
+import dev.tasuki.api.RunSummary;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.run.RunLocks;
 import dev.tasuki.starter.run.RunViewers;
 import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.List;
@@ -28,10 +32,18 @@ final class LockRoutes {
     this.locks = locks;
   }
 
-  /** The locks that some run has or waits for, by key, at most 100. */
+  /** The locks that some run has or waits for, by key, a page at a time. */
   @Get
-  List<LockSummary> list(HttpRequest<?> request) {
-    return viewers.locks(ApiAuthentication.personOf(request), locks.list());
+  HttpResponse<List<LockSummary>> list(
+      HttpRequest<?> request, @QueryValue(defaultValue = "1") int page) {
+    RunLocks.Page found = locks.list(page);
+    MutableHttpResponse<List<LockSummary>> answer =
+        HttpResponse.ok(viewers.locks(ApiAuthentication.personOf(request), found.locks()));
+    if (found.more() > 0) {
+      answer.header(RunSummary.NEXT_PAGE, Integer.toString(page + 1));
+      answer.header(RunSummary.LEFT_OUT, Integer.toString(found.more()));
+    }
+    return answer;
   }
 
   /** Takes a lock from a run that waits for people. */

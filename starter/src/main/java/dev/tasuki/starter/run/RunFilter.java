@@ -58,17 +58,21 @@ public record RunFilter(
       Optional<String> until,
       Optional<Integer> page,
       Instant now) {
-    int number = page.orElse(1);
-    if (number < 1 || number > MOST_PAGES) {
-      throw wrong("there is no page %d; expected 1 to %d".formatted(number, MOST_PAGES));
-    }
     return new RunFilter(
         state.map(RunFilter::state),
         target.map(name -> quotable(name, "cluster or account")),
         person.map(name -> quotable(name, "person or integration")),
         since.map(text -> time(text, now)),
         until.map(text -> time(text, now)),
-        number);
+        page(page.orElse(1)));
+  }
+
+  /** The number of a page of any list; {@code USAGE_WRONG} if it can be none. */
+  static int page(int number) {
+    if (number < 1 || number > MOST_PAGES) {
+      throw wrong("there is no page %d; expected 1 to %d".formatted(number, MOST_PAGES));
+    }
+    return number;
   }
 
   /** Whether any but the newest ones are asked for. */

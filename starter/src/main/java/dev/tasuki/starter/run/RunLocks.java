@@ -55,19 +55,39 @@ public final class RunLocks {
   }
 
   /**
-   * The locks that somebody has or waits for, by key; at most 100.
+   * Some locks.
    *
-   * @throws RunbookException {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
+   * @param more how many come after them
    */
-  public List<LockSummary> list() {
-    return temporal.list(OPEN, LISTED).stream()
-        .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
-        .distinct()
-        .sorted()
-        .map(temporal::lock)
-        .filter(state -> !state.equals(LockState.free(state.key())))
-        .map(this::summary)
-        .toList();
+  public record Page(List<LockSummary> locks, int more) {
+    public Page {
+      locks = List.copyOf(locks);
+    }
+  }
+
+  /**
+   * The locks that somebody has or waits for, by key.
+   *
+   * @param page from 1 on, of {@value #LISTED} locks each
+   * @throws RunbookException {@code USAGE_WRONG}, {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
+   */
+  public Page list(int page) {
+    long before = (RunFilter.page(page) - 1L) * LISTED;
+    List<String> keys =
+        temporal.list(OPEN, Integer.MAX_VALUE).stream()
+            .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
+            .distinct()
+            .sorted()
+            .toList();
+    List<LockSummary> locks =
+        keys.stream()
+            .skip(before)
+            .limit(LISTED)
+            .map(temporal::lock)
+            .filter(state -> !state.equals(LockState.free(state.key())))
+            .map(this::summary)
+            .toList();
+    return new Page(locks, (int) Math.max(0, keys.size() - before - LISTED));
   }
 
   /** How all of them stand, as far as visibility knows it; no worker is asked. */

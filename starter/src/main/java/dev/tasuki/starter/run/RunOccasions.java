@@ -41,7 +41,7 @@ public final class RunOccasions {
 
   /** What names no incident that the person may know of is only a label. */
   public Optional<Occasion> of(Person person, StartRequest request, Target target) {
-    String label = Bounded.line(request.incident().orElse(""), LONGEST_LABEL);
+    String label = Bounded.whole("incident", request.incident().orElse(""), LONGEST_LABEL);
     boolean drill = request.drill().orElse(false);
     Optional<IncidentView> found =
         IncidentIds.whole(label)

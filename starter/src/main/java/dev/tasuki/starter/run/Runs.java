@@ -328,7 +328,7 @@ public final class Runs {
       allowances.checkTarget(person, target.name());
       targets.checkSystems(named.pin(), one, mode);
     }
-    String reason = Bounded.line(request.reason().orElse(""), REASON);
+    String reason = Bounded.whole("reason", request.reason().orElse(""), REASON);
     String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
     return new RunStart(
         runbook,

@@ -119,7 +119,7 @@ public final class Schedules {
             RunbookError.SWITCH_REFUSED,
             "the schedule is paused in its runbook; remove \"paused\" there");
       }
-      String reason = Bounded.line(request.reason(), 400);
+      String reason = Bounded.whole("reason", request.reason(), 400);
       if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
         throw unknown(request.id());
       }

@@ -3,7 +3,6 @@ package dev.tasuki.starter.slack;
 import dev.tasuki.api.AnswerRequest;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.api.RunSummary;
@@ -41,7 +40,6 @@ record StarterRunService(
     Runbooks library,
     WorkerChoices workers)
     implements RunService {
-  private static final int MOST_PAGES = 10;
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
           .filter(RunState::ended)
@@ -72,7 +70,7 @@ record StarterRunService(
   @Override
   public List<RunSummary> open(Person person) {
     List<RunSummary> open = new ArrayList<>();
-    for (int number = 1; number <= MOST_PAGES; number++) {
+    for (int number = 1; ; number++) {
       RunIndex.Page page =
           runs.list(
               person,
@@ -109,8 +107,9 @@ record StarterRunService(
   }
 
   @Override
-  public List<LockSummary> locks(Person person) {
-    return viewers.locks(person, runLocks.list());
+  public RunLocks.Page locks(Person person) {
+    RunLocks.Page page = runLocks.list(1);
+    return new RunLocks.Page(viewers.locks(person, page.locks()), page.more());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.tasuki.starter.text;
 
 import dev.tasuki.message.ShortText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 
 /** Text of a bounded length. */
 public final class Bounded {
@@ -17,6 +19,22 @@ public final class Bounded {
         .limit(characters + 1L)
         .forEach(point -> line.appendCodePoint(plain(point) ? point : ' '));
     return ShortText.of(line.toString().strip(), characters);
+  }
+
+  /**
+   * The same for what somebody typed and Tasuki keeps: it is refused rather than cut.
+   *
+   * @param field as the API names it
+   * @throws RunbookException {@code USAGE_WRONG}
+   */
+  public static String whole(String field, String text, int characters) {
+    if (text.length() > characters) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG,
+          "\"%s\" has %d characters; shorten it to at most %d"
+              .formatted(field, text.length(), characters));
+    }
+    return line(text, characters);
   }
 
   private static boolean plain(int point) {

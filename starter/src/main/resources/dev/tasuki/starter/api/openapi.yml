@@ -308,10 +308,19 @@ paths:
   /api/v1/locks:
     get:
       operationId: listLocks
-      summary: The locks that some run has or waits for, by key, at most 100
+      summary: The locks that some run has or waits for, by key, 100 a page
+      parameters:
+        - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 1 } }
       responses:
         "200":
           description: Who has each, since when, what that run does, and who waits, in order
+          headers:
+            Tasuki-Next-Page:
+              description: Where there are more, the number of the next page.
+              schema: { type: integer }
+            Tasuki-Left-Out:
+              description: Where the list is cut, how many come after it.
+              schema: { type: integer }
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/LockSummary" } }
@@ -548,6 +557,10 @@ paths:
       responses:
         "200":
           description: One entry for alerts of one name of which the same became
+          headers:
+            Tasuki-Left-Out:
+              description: Where the list is cut, how many come after it.
+              schema: { type: integer }
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/AlertEntry" } }
@@ -904,7 +917,7 @@ components:
           additionalProperties: true
     RunQuestion:
       type: object
-      required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded]
+      required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded, missing]
       properties:
         gate: { type: string }
         revision: { type: integer }
@@ -914,6 +927,7 @@ components:
         steps: { type: array, items: { type: object, additionalProperties: true } }
         approvals: { type: array, items: { type: array, items: { type: string } } }
         approved: { type: array, items: { type: string } }
+        missing: { type: array, items: { type: array, items: { type: string } }, description: "The approvals that are still needed, each with the groups that can give it." }
         differences: { type: array, items: { type: string } }
         asked: { type: string, format: date-time }
         expires: { type: string, format: date-time }
@@ -1170,7 +1184,7 @@ components:
       properties:
         id: { type: string }
         paused: { type: boolean }
-        reason: { type: string }
+        reason: { type: string, maxLength: 400 }
     ReadinessReport:
       type: object
       description: The numbers count pairs of runbook and target.

@@ -4,9 +4,11 @@ import dev.tasuki.json.Json;
 import dev.tasuki.switchboard.Pause;
 import dev.tasuki.type.DurationText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Durations and values as people write them. */
 public final class ValueText {
@@ -32,8 +34,17 @@ public final class ValueText {
         : "'" + argument.replace("'", "'\\''") + "'";
   }
 
+  /** Such as {@code 2 members of @sre and @dba or @csirt}. */
   public static String approvers(List<List<String>> approvals) {
-    return String.join(" and ", approvals.stream().map(g -> String.join(" or ", g)).toList());
+    List<String> each = approvals.stream().map(groups -> String.join(" or ", groups)).toList();
+    return each.stream()
+        .distinct()
+        .map(groups -> members(Collections.frequency(each, groups), groups))
+        .collect(Collectors.joining(" and "));
+  }
+
+  private static String members(int number, String groups) {
+    return number == 1 ? groups : "%d members of %s".formatted(number, groups);
   }
 
   public static String paused(Pause pause) {

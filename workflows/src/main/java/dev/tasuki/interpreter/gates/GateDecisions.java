@@ -5,6 +5,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -75,8 +76,12 @@ final class GateDecisions {
     if (!Quorum.mayDecide(gate.policy.orElseThrow(), person)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\"%s\" is in none of the groups that may decide: %s"
-              .formatted(person.name(), ValueText.approvers(gate.policy.get().approvals())));
+          "\"%s\" is in none of the groups that may decide: %s. If tasuki.yml has changed since it was asked, have it asked again: tasuki retry %s %s"
+              .formatted(
+                  person.name(),
+                  ValueText.approvers(gate.policy.get().approvals()),
+                  run.reference.workflowId(),
+                  path));
     }
     if (gate.decisions.stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
       throw new RunbookException(
@@ -120,7 +125,7 @@ final class GateDecisions {
     List<String> differing = new ArrayList<>();
     then.stream().filter(l -> !now.contains(l)).forEach(l -> differing.add("was: " + l));
     now.stream().filter(l -> !then.contains(l)).forEach(l -> differing.add("is: " + l));
-    String lines = String.join("\n", differing.stream().limit(DIFFERENCES).toList());
+    String lines = String.join("\n", ShortList.of(differing, DIFFERENCES));
     String what =
         gate.asked.containsKey(shown) && shown != gate.revision
             ? "the decision is about revision " + shown + " of this question"
@@ -169,9 +174,11 @@ final class GateDecisions {
             ? "Denied."
             : gate.state == GateMemory.State.PASSED
                 ? "Approved. The run goes on."
-                : "Counted. Still needed of "
-                    + ValueText.approvers(gate.policy.orElseThrow().approvals())
-                    + ".";
+                : "Counted: %d of %d approvals. Still needed: %s."
+                    .formatted(
+                        gate.policy.orElseThrow().approvals().size() - gate.missing().size(),
+                        gate.policy.orElseThrow().approvals().size(),
+                        ValueText.approvers(gate.missing()));
     run.clicks.count(decision.clickId(), decision.person(), answer);
   }
 
@@ -187,8 +194,8 @@ final class GateDecisions {
     if (decision.body().breakGlass()) {
       reviews.broken(node, decision.body());
     }
-    List<Person> approved = gate.decisions.stream().map(d -> d.body().person()).toList();
-    if (decision.body().breakGlass() || Quorum.reached(gate.policy.orElseThrow(), approved)) {
+    if (decision.body().breakGlass()
+        || Quorum.reached(gate.policy.orElseThrow(), gate.approved())) {
       questions.close(node);
       questions.pass(gate);
     }

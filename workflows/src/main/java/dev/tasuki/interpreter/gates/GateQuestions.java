@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Receivers;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ServiceCall;
+import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.guards.Guards;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.GateMemory;
@@ -322,10 +323,16 @@ final class GateQuestions {
       return;
     }
     close(node);
+    GateMemory gate = run.gate(node);
+    int needed = gate.policy.orElseThrow().approvals().size();
     hold(
         node,
         RunbookError.QUESTION_CLOSED,
-        "Nobody who may decide answered in time. Silence is not a no: retry asks again.");
+        gate.approved().isEmpty()
+            ? "Nobody who may decide answered in time. Silence is not a no: retry asks again."
+            : "Only %d of %d approvals came in time. Still needed: %s. Silence is not a no: retry asks again."
+                .formatted(
+                    needed - gate.missing().size(), needed, ValueText.approvers(gate.missing())));
   }
 
   /** No answer counts any more; what is under way for the question is dropped. */

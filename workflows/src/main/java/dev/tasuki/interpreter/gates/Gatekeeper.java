@@ -12,9 +12,9 @@ import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.Target;
-import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,6 +65,20 @@ public final class Gatekeeper {
 
   public void askAgain(Node held) {
     questions.askAgain(held);
+  }
+
+  /** Whether people are asked at this path, in this revision. */
+  public boolean asks(String path, int revision) {
+    GateMemory gate = run.memory.gates.get(path);
+    return gate != null && gate.state == GateMemory.State.OPEN && gate.revision == revision;
+  }
+
+  /** Replaces an open question by one under today's policy; approvals so far are dropped. */
+  public void askByCurrentPolicy(Node gate, Person person) {
+    ask(
+        gate,
+        run.tree.node(run.gate(gate).waiters.getFirst()),
+        List.of("%s had it asked again by the current policy".formatted(person.name())));
   }
 
   public void premiseRead() {
@@ -157,10 +171,7 @@ public final class Gatekeeper {
               gate.risk,
               gate.parts.stream().map(GateMemory.Part::shown).toList(),
               gate.policy.orElseThrow().approvals(),
-              gate.decisions.stream()
-                  .filter(d -> d.body().verdict() == Verdict.APPROVE)
-                  .map(d -> d.body().person().name())
-                  .toList(),
+              gate.approved().stream().map(Person::name).toList(),
               gate.differences,
               gate.opened.orElse(Instant.EPOCH),
               gate.expires.orElse(Instant.EPOCH),
@@ -168,7 +179,8 @@ public final class Gatekeeper {
               gate.escalated,
               GateDecisions.toType(run, node, gate),
               gate.asides.stream().map(CoveredCleanup::shown).toList(),
-              excluded));
+              excluded,
+              gate.missing()));
     }
     return shown;
   }

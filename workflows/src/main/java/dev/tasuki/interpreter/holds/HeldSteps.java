@@ -35,6 +35,7 @@ public final class HeldSteps {
   private static final int MOST_ORDERS = 20;
 
   private final Run run;
+  private final Gatekeeper gates;
   private final Attempts attempts;
   private final HeldInputs heldInputs;
   private final Retries retries;
@@ -42,6 +43,7 @@ public final class HeldSteps {
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
+    this.gates = gates;
     this.attempts = attempts;
     this.heldInputs = new HeldInputs(run);
     this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
@@ -59,7 +61,7 @@ public final class HeldSteps {
           RunbookError.NOT_HELD, "the run is over: " + run.memory.outcome.get().word());
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
-    if (!(abort && command.step().isEmpty())) {
+    if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
       checkHeld(command);
     }
     if (command.wayOn() != WayOn.RETRY && command.reason().isBlank()) {
@@ -77,6 +79,14 @@ public final class HeldSteps {
           RunbookError.NOT_HELD,
           "an undo is under way already; abort without undo leaves things as they are");
     }
+  }
+
+  /** A retry of an open approval request, whose groups may be gone from tasuki.yml. */
+  private boolean asksAgain(CommandRecord command) {
+    return command.wayOn() == WayOn.RETRY
+        && command.fields().isEmpty()
+        && gates.asks(command.step(), command.revision())
+        && !run.holds().containsKey(command.step());
   }
 
   private boolean unknownAt(String path) {
@@ -195,6 +205,11 @@ public final class HeldSteps {
   public void carryOut(Signed<CommandRecord> order) {
     CommandRecord command = order.body();
     if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
+      return;
+    }
+    if (asksAgain(command)) {
+      gates.askByCurrentPolicy(run.tree.node(command.step()), command.person());
+      run.clicks.count(command.clickId(), command.person(), "Asked again by the current policy.");
       return;
     }
     attempts.forgetFreeze(command.step());

@@ -7,8 +7,11 @@ import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateProof;
 import dev.tasuki.attempt.GateQuestion;
 import dev.tasuki.attempt.GateStep;
+import dev.tasuki.policy.Quorum;
 import dev.tasuki.record.DecisionRecord;
+import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunView.PlannedStep;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -175,6 +178,20 @@ public final class GateMemory {
 
   public Optional<Part> part(String path) {
     return parts.stream().filter(p -> p.path().equals(path)).findFirst();
+  }
+
+  /** Who has approved the open question so far. */
+  public List<Person> approved() {
+    return decisions.stream()
+        .map(Signed::body)
+        .filter(decision -> decision.verdict() == Verdict.APPROVE)
+        .map(DecisionRecord::person)
+        .toList();
+  }
+
+  /** The approvals that the open question still needs. */
+  public List<List<String>> missing() {
+    return Quorum.missing(policy.orElseThrow(), approved());
   }
 
   public boolean asking() {

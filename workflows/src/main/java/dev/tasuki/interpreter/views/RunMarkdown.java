@@ -141,7 +141,7 @@ public final class RunMarkdown {
     text.append(
         messages.text(
             "question.waits",
-            escape(ValueText.approvers(question.approvals())),
+            escape(ValueText.approvers(question.missing())),
             moment(question.expires(), zone)));
     if (!question.approved().isEmpty()) {
       text.append(messages.text("question.approved", escape(question.approved())));

@@ -228,8 +228,12 @@ public final class RunViews {
     }
     if (!open.questions().isEmpty()) {
       RunView.Question first = open.questions().getFirst();
-      return "waits for %s to answer: %s (until %s)"
-          .formatted(ValueText.approvers(first.approvals()), first.ask(), first.expires());
+      String who = ValueText.approvers(first.missing());
+      return first.approved().isEmpty()
+          ? "waits for %s to answer: %s (until %s)".formatted(who, first.ask(), first.expires())
+          : "has %d of %d approvals and waits for %s to answer: %s (until %s)"
+              .formatted(
+                  first.given(), first.approvals().size(), who, first.ask(), first.expires());
     }
     if (!open.forms().isEmpty()) {
       RunView.Form first = open.forms().getFirst();

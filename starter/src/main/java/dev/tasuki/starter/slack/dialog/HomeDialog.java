@@ -17,6 +17,7 @@ import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.Stopped;
 import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.starter.run.RunLocks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +67,8 @@ record HomeDialog(RunService service, TargetLookup targets) {
 
   SlackReply locks(PersonRequest visit) {
     List<Block> rows = new ArrayList<>();
-    for (LockSummary lock : service.locks(visit.person())) {
+    RunLocks.Page page = service.locks(visit.person());
+    for (LockSummary lock : page.locks()) {
       String key = SlackText.code(lock.key(), 200);
       String queue = Integer.toString(lock.queue().size());
       rows.add(
@@ -84,8 +86,9 @@ record HomeDialog(RunService service, TargetLookup targets) {
                               queue)))
               .orElseGet(() -> Block.Section.of(visit.text("locks.settles", key, queue))));
     }
+    int all = rows.size() + page.more();
     return new SlackReply.Said(
-        visit.text("locks", Integer.toString(rows.size())), part(visit, "locks", rows));
+        visit.text("locks", Integer.toString(all)), part(visit, "locks", rows, all));
   }
 
   private Predicate<RunSummary> ofTeam(Person person) {
@@ -211,11 +214,16 @@ record HomeDialog(RunService service, TargetLookup targets) {
   }
 
   private static List<Block> part(PersonRequest visit, String heading, List<Block> rows) {
+    return part(visit, heading, rows, rows.size());
+  }
+
+  private static List<Block> part(PersonRequest visit, String heading, List<Block> rows, int all) {
     List<Block> blocks = new ArrayList<>();
-    blocks.add(Block.Header.of(visit.text(heading, Integer.toString(rows.size()))));
+    blocks.add(Block.Header.of(visit.text(heading, Integer.toString(all))));
     rows.stream().limit(MOST_ROWS).forEach(blocks::add);
-    if (rows.size() > MOST_ROWS) {
-      blocks.add(Block.Context.of(visit.text("more", Integer.toString(rows.size() - MOST_ROWS))));
+    int more = all - Math.min(rows.size(), MOST_ROWS);
+    if (more > 0) {
+      blocks.add(Block.Context.of(visit.text("more", Integer.toString(more))));
     }
     return blocks;
   }

@@ -3,7 +3,6 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.api.AnswerRequest;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.RunPage;
 import dev.tasuki.api.RunSummary;
@@ -14,6 +13,7 @@ import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
+import dev.tasuki.starter.run.RunLocks;
 import java.util.List;
 
 /**
@@ -42,7 +42,7 @@ public interface RunService {
 
   Answer turn(Person person, SwitchRequest request);
 
-  List<LockSummary> locks(Person person);
+  RunLocks.Page locks(Person person);
 
   List<CheckedRunbook> runbooks();
 
