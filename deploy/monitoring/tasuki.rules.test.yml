@@ -151,3 +151,32 @@ tests:
           - { labels: '{alertname="TasukiLockHeldLong"}', value: 1 }
           - { labels: '{alertname="TasukiBundleRefused"}', value: 1 }
           - { labels: '{alertname="TasukiRunsCannotGoOn"}', value: 1 }
+
+  - name: each part that fails raises its own alert and no other, until it is fixed
+    interval: 1m
+    input_series:
+      - series: 'tasuki_health_problems{instance="w0", part="journal"}'
+        values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="w1", part="journal.spool"}'
+        values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="w2", part="evidence.folder"}'
+        values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="w3", part="keys.history"}'
+        values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="w4", part="clusters.prod-a.kubeconfig"}'
+        values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="w5", part="clusters.prod-b"}'
+        values: "0 1x9 0x5"
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{instance=~"w.", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="TasukiJournalFails", instance="w0"}', value: 1 }
+          - { labels: '{alertname="TasukiJournalSpoolFails", instance="w1"}', value: 1 }
+          - { labels: '{alertname="TasukiEvidenceFolderFails", instance="w2"}', value: 1 }
+          - { labels: '{alertname="TasukiHistoryKeyUnknown", instance="w3"}', value: 1 }
+          - { labels: '{alertname="TasukiKubeconfigBroken", instance="w4"}', value: 1 }
+          - { labels: '{alertname="TasukiHealthProblem", instance="w5"}', value: 1 }
+      - expr: count(ALERTS{instance=~"w."})
+        eval_time: 13m
+        exp_samples: []

@@ -156,7 +156,70 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Runs of {{ $labels.workflow_type }} cannot go on: their workflow tasks fail"
-          description: "Nothing is lost and nothing is done. The run's page in Temporal says why: most often a worker of another release, or a payload store that is away. They go on once that is mended."
+          description: "Nothing is lost and nothing is done. `tasuki show RUN` says why: most often a journal or an evidence folder that cannot be written, an unknown history key, or a worker of another release. They go on once that is fixed."
           summary_ja: "{{ $labels.workflow_type }} の実行が進めません。workflow task が失敗しています"
-          description_ja: "何も失われず、何も行われていません。理由は Temporal の実行ページにあります。多くは別のリリースの worker か、ペイロード保管先の停止です。直れば実行は続きます。"
+          description_ja: "何も失われず、何も行われていません。理由は `tasuki show RUN` で確認してください。多くは、書き込めないジャーナルや証跡フォルダー、不明な履歴鍵、別のリリースの worker です。直れば実行は続きます。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiRunsCannotGoOn
+
+  - name: tasuki-health
+    rules:
+      - alert: TasukiJournalFails
+        expr: max by (instance) (tasuki_health_problems{part="journal"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The journal cannot be used on {{ $labels.instance }}"
+          description: "Its store is full, read-only, unreachable, or not the one that the other processes use. /health/ready of that instance says which. Unless tasuki.yml says `go-on`, runs and approvals wait until it can be written; they continue by themselves. `tasuki pause` still works."
+          summary_ja: "{{ $labels.instance }} でジャーナルを使えません"
+          description_ja: "保存先が満杯、読み取り専用、接続不能、またはほかのプロセスと別のものです。どれに当たるかは、そのインスタンスの /health/ready で確認してください。tasuki.yml が `go-on` でない限り、実行と承認は書き込めるようになるまで待ち、その後自動で続きます。`tasuki pause` は使えます。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiJournalFails
+      - alert: TasukiJournalSpoolFails
+        expr: max by (instance) (tasuki_health_problems{part="journal.spool"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The journal's spool cannot be used on {{ $labels.instance }}"
+          description: "Entries that the journal does not take wait in memory only. Do not restart that process while the journal fails: they would be lost. /health/ready says why; free space in `journal.spool`, or mount it again."
+          summary_ja: "{{ $labels.instance }} でジャーナルのスプールを使えません"
+          description_ja: "ジャーナルに書けないエントリーはメモリー上にしかありません。失われるため、ジャーナルの障害中はそのプロセスを再起動しないでください。理由は /health/ready にあります。`journal.spool` の容量を空けるか、マウントし直してください。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiJournalSpoolFails
+      - alert: TasukiEvidenceFolderFails
+        expr: max by (instance) (tasuki_health_problems{part="evidence.folder"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The evidence folder cannot be used on {{ $labels.instance }}"
+          description: "It is full, read-only, gone, or not the one that the other processes use. /health/ready of that instance says which. Steps with evidence are held, and runs with large values wait. Fix the volume, then use `tasuki retry` on the held steps. Delete nothing in the folder."
+          summary_ja: "{{ $labels.instance }} で証跡フォルダーを使えません"
+          description_ja: "満杯、読み取り専用、消失、またはほかのプロセスと別のものです。どれに当たるかは、そのインスタンスの /health/ready で確認してください。証跡を残すステップは保留になり、大きな値を持つ実行は待機します。ボリュームを復旧してから、保留中のステップを `tasuki retry` で再試行してください。フォルダー内のファイルは削除しないでください。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiEvidenceFolderFails
+      - alert: TasukiHistoryKeyUnknown
+        expr: max by (instance) (tasuki_health_problems{part="keys.history"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} lacks a history key"
+          description: "Runs whose history needs that key cannot be read or go on there. /health/ready of that instance names the key. Give all starters and workers the same `keys.history` in tasuki.yml, and restart them."
+          summary_ja: "{{ $labels.instance }} に履歴鍵がありません"
+          description_ja: "その鍵が必要な実行は、そのインスタンスでは読むことも進めることもできません。鍵の名前は /health/ready にあります。すべての starter と worker の tasuki.yml に同じ `keys.history` を設定して、再起動してください。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiHistoryKeyUnknown
+      - alert: TasukiKubeconfigBroken
+        expr: max by (instance, part) (tasuki_health_problems{part=~"clusters[.].+[.]kubeconfig"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A kubeconfig cannot be used on {{ $labels.instance }}: {{ $labels.part }}"
+          description: "The file is missing, cannot be parsed, lacks the context or has an unusable certificate. /health/ready of that worker says which. Steps on this cluster fail until the file is corrected; the worker needs no restart."
+          summary_ja: "{{ $labels.instance }} で kubeconfig を使えません: {{ $labels.part }}"
+          description_ja: "ファイルがない、解析できない、コンテキストがない、または証明書を使えません。どれに当たるかは、その worker の /health/ready で確認してください。ファイルを修正するまで、このクラスターのステップは失敗します。worker の再起動は不要です。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiKubeconfigBroken
+      - alert: TasukiHealthProblem
+        expr: max by (instance, part) (tasuki_health_problems{part=~"other|clusters[.].+", part!~".+[.]kubeconfig"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} reports a problem: {{ $labels.part }}"
+          description: "For example, a cluster does not answer or refuses the credentials. /health/ready of that instance names the cause and what to do."
+          summary_ja: "{{ $labels.instance }} が問題を報告しています: {{ $labels.part }}"
+          description_ja: "たとえば、クラスターが応答しないか、認証情報を拒否しています。原因と対処は、そのインスタンスの /health/ready にあります。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiHealthProblem

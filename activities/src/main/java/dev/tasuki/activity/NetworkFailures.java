@@ -1,5 +1,6 @@
 package dev.tasuki.activity;
 
+import dev.tasuki.problem.CauseText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -21,7 +22,7 @@ public final class NetworkFailures implements FailureReader {
     for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {
       if (neverLeft(cause)) {
         return Optional.of(
-            new TargetFailure.Unsent("nothing could be sent: " + cause.getClass().getSimpleName()));
+            new TargetFailure.Unsent("nothing could be sent: " + CauseText.of(cause)));
       }
       if (cause instanceof CertificateException) {
         return Optional.of(
@@ -33,9 +34,7 @@ public final class NetworkFailures implements FailureReader {
       network |= cause instanceof IOException || cause instanceof TimeoutException;
     }
     return network
-        ? Optional.of(
-            new TargetFailure.Unanswered(
-                "no answer came: " + thrown.getClass().getSimpleName() + ", " + root(thrown)))
+        ? Optional.of(new TargetFailure.Unanswered("no answer came: " + CauseText.of(thrown)))
         : Optional.empty();
   }
 
@@ -45,13 +44,5 @@ public final class NetworkFailures implements FailureReader {
         || cause instanceof UnknownHostException
         || cause instanceof NoRouteToHostException
         || cause instanceof UnresolvedAddressException;
-  }
-
-  private static String root(Throwable thrown) {
-    Throwable root = thrown;
-    for (int depth = 0; root.getCause() != null && depth < DEPTH; depth++) {
-      root = root.getCause();
-    }
-    return root.getClass().getSimpleName();
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.library.ServiceFolder;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.SystemAnswer;
 import dev.tasuki.outbound.SystemFailure;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class ServiceFiles {
     try {
       ServiceFolder.files(folder).forEach(this::read);
     } catch (IOException | UncheckedIOException e) {
-      throw unreadable(folder, e.getClass().getSimpleName());
+      throw unreadable(folder, CauseText.ofFile(e));
     }
   }
 

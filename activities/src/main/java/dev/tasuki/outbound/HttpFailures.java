@@ -1,6 +1,7 @@
 package dev.tasuki.outbound;
 
 import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -35,7 +36,7 @@ final class HttpFailures {
                 ? "no trusted TLS connection to the system \"%s\" could be made; check its url and certificate-authority in tasuki.yml"
                     .formatted(system)
                 : "the system \"%s\" cannot be reached (%s); check that it runs, and its url in tasuki.yml"
-                    .formatted(system, cause.getClass().getSimpleName())));
+                    .formatted(system, CauseText.of(cause))));
   }
 
   /** Of an answer other than 2xx, whose body is without secrets. */

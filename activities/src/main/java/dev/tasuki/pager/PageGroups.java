@@ -7,6 +7,7 @@ import dev.tasuki.attempt.Paged;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -168,7 +169,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     } catch (IOException e) {
       throw new RunbookException(
           RunbookError.TARGET_TRANSIENT,
-          "the pager of \"" + group + "\" did not answer (" + e.getClass().getSimpleName() + ")",
+          "the pager of \"" + group + "\" did not answer (" + CauseText.of(e) + ")",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class Secrets {
     } catch (IOException | InvalidPathException e) {
       throw unresolved(
           "the secret file \"%s\" that tasuki.yml names cannot be read (%s)"
-              .formatted(name, e.getClass().getSimpleName()),
+              .formatted(name, CauseText.ofFile(e)),
           e);
     }
   }

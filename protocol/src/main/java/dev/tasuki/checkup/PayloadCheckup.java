@@ -2,14 +2,19 @@ package dev.tasuki.checkup;
 
 import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.Sentences;
 import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.payload.PayloadStoreException;
+import dev.tasuki.problem.CauseText;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Whether the payload store can be used. It makes no folder: one that is missing may be a file
@@ -17,6 +22,9 @@ import java.util.Optional;
  */
 public final class PayloadCheckup implements Checkup {
   private static final String PART = "evidence.folder";
+
+  /** The size from which a value goes to the store. */
+  private static final int PROBE_BYTES = 64 * 1024;
 
   private final Optional<Path> folder;
   private final Messages messages;
@@ -59,16 +67,13 @@ public final class PayloadCheckup implements Checkup {
           : missing(at);
     }
     seen = true;
-    if (!Files.isDirectory(at) || !Files.isWritable(at) || !Files.isReadable(at)) {
-      return Diagnosis.broken(
-          PART,
-          messages.text("store.denied", at, user),
-          messages.text("store.denied.mend", at, user));
-    }
     try {
+      if (!Files.isDirectory(at) || !Files.isWritable(at) || !Files.isReadable(at)) {
+        return unwritable(at);
+      }
       String owner = Files.getOwner(at).getName();
       return owner.equals(user)
-          ? Diagnosis.good(PART, messages.text("store.good", at, new PayloadFolder(at).mark()))
+          ? written(at)
           : Diagnosis.degraded(
               PART,
               messages.text("store.owner", at, owner, user),
@@ -76,9 +81,43 @@ public final class PayloadCheckup implements Checkup {
     } catch (IOException | PayloadStoreException e) {
       return Diagnosis.broken(
           PART,
-          messages.text("store.failed", at, String.valueOf(e.getMessage())),
-          messages.text("store.denied.mend", at, user));
+          messages.text("store.failed", at, Sentences.in(CauseText.ofFile(e), messages.language())),
+          messages.text("store.failed.mend"));
     }
+  }
+
+  private Diagnosis unwritable(Path at) throws IOException {
+    return Files.isDirectory(at) && Files.getFileStore(at).isReadOnly()
+        ? Diagnosis.broken(
+            PART, messages.text("store.read-only", at), messages.text("store.read-only.mend"))
+        : Diagnosis.broken(
+            PART,
+            messages.text("store.denied", at, user),
+            messages.text("store.denied.mend", at, user));
+  }
+
+  /**
+   * Only a write finds a quota that is used up. A full folder leaves the process ready: what is
+   * stored can still be read, and users have to be able to pause and abort.
+   */
+  private Diagnosis written(Path at) throws PayloadStoreException {
+    try (OutputStream probe =
+        Files.newOutputStream(
+            at.resolve(UUID.randomUUID() + ".part"),
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      probe.write(new byte[PROBE_BYTES]);
+    } catch (IOException e) {
+      boolean full = at.toFile().getUsableSpace() < PROBE_BYTES;
+      return Diagnosis.degraded(
+          PART,
+          messages.text(
+              full ? "store.full" : "store.unwritten",
+              at,
+              Sentences.in(CauseText.ofFile(e), messages.language())),
+          messages.text(full ? "store.full.mend" : "store.failed.mend"));
+    }
+    return Diagnosis.good(PART, messages.text("store.good", at, new PayloadFolder(at).mark()));
   }
 
   private Diagnosis missing(Path at) {

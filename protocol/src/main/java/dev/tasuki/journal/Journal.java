@@ -66,6 +66,11 @@ public interface Journal extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Why entries cannot wait on disk while the store is away; empty if nothing says so. */
+  default Optional<String> spoolProblem() {
+    return Optional.empty();
+  }
+
   @Override
   default void close() {}
 }

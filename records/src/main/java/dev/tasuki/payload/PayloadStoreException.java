@@ -1,5 +1,6 @@
 package dev.tasuki.payload;
 
+import dev.tasuki.problem.CauseText;
 import java.io.IOException;
 
 /** A store could not do what it was asked. */
@@ -15,8 +16,8 @@ public final class PayloadStoreException extends Exception {
     super(message);
   }
 
-  /** By the kind of trouble alone: its message may name what nobody asked for. */
+  /** With the operating system's reason, and without the name of any payload. */
   public PayloadStoreException(IOException cause) {
-    super(cause.getClass().getSimpleName(), cause);
+    super(CauseText.ofFile(cause), cause);
   }
 }

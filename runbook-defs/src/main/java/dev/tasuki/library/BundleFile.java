@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Signed;
@@ -77,7 +78,7 @@ public final class BundleFile {
     } catch (IOException e) {
       throw new RunbookException(
           RunbookError.BUNDLE_REFUSED,
-          "the bundle \"%s\" cannot be read (%s)".formatted(file, e.getClass().getSimpleName()),
+          "the bundle \"%s\" cannot be read (%s)".formatted(file, CauseText.ofFile(e)),
           e);
     }
   }

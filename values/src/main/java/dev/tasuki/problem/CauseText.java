@@ -7,6 +7,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -69,7 +70,8 @@ public final class CauseText {
           case UnknownHostException _, UnresolvedAddressException _ -> "the host name is not known";
           case NoRouteToHostException _ -> "no route to the host";
           case ConnectException _ -> "no connection could be made";
-          case SocketTimeoutException _, TimeoutException _ -> "no answer in time";
+          case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ ->
+              "no answer in time";
           case CertificateException _ -> "the certificate is not trusted";
           case SSLException _ -> "the TLS connection failed";
           case SocketException _, EOFException _ -> "the connection was cut";

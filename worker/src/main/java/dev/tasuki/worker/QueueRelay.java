@@ -1,7 +1,6 @@
 package dev.tasuki.worker;
 
 import com.google.common.base.Suppliers;
-import com.google.common.base.Throwables;
 import dev.tasuki.aws.AlertQueue;
 import dev.tasuki.aws.AlertQueue.QueuedMessage;
 import dev.tasuki.aws.ConfiguredAccounts;
@@ -11,6 +10,7 @@ import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.problem.CauseText;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -165,7 +165,7 @@ final class QueueRelay {
           "message {} stays in its queue: {} was not reached ({})",
           message.id(),
           starter,
-          Throwables.getRootCause(e).getClass().getSimpleName());
+          CauseText.of(e));
       return 0;
     }
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.history;
 
+import dev.tasuki.checkup.Checkup;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.payload.PayloadFolder;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 public final class HistoryProtection {
   private final Optional<PayloadProofs> proofs;
   private final DataConverter converter;
+  private final UnknownKeys unknown;
 
   /**
    * For one process.
@@ -34,11 +36,13 @@ public final class HistoryProtection {
       Optional<PayloadStore> store,
       InstantSource clock,
       BiConsumer<String, RunbookException> refusals) {
-    this.proofs = keys.map(all -> new PayloadProofs(all, store, clock, refusals));
+    UnknownKeys met = new UnknownKeys(clock);
+    this.unknown = met;
+    this.proofs = keys.map(all -> new PayloadProofs(all, store, clock, refusals, met));
     this.converter =
         proofs
             .<DataConverter>map(by -> new ProvenData(by, ""))
-            .orElseGet(() -> TasukiData.converter(store));
+            .orElseGet(() -> TasukiData.converter(store, met::met));
   }
 
   /**
@@ -55,6 +59,11 @@ public final class HistoryProtection {
         configuration.evidence().map(PayloadFolder::new),
         InstantSource.system(),
         refusals);
+  }
+
+  /** For health: whether this process has lately needed a history key that it lacks. */
+  public Checkup checkup() {
+    return unknown;
   }
 
   /** What every client begins with. */

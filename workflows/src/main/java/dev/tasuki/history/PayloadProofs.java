@@ -50,9 +50,10 @@ final class PayloadProofs {
       HistoryKeys keys,
       Optional<PayloadStore> store,
       InstantSource clock,
-      BiConsumer<String, RunbookException> refusals) {
+      BiConsumer<String, RunbookException> refusals,
+      UnknownKeys unknown) {
     this.keys = keys;
-    this.encryption = new PayloadEncryption(Optional.of(keys));
+    this.encryption = new PayloadEncryption(Optional.of(keys), unknown::met);
     this.storing = TasukiData.storing(store, encryption);
     this.clock = clock;
     this.refusals = refusals;

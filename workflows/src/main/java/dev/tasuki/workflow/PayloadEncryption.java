@@ -12,15 +12,22 @@ import io.temporal.common.converter.DataConverterException;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Encrypts a value together with its metadata, where {@code keys.history} says so.
  *
  * @param keys absent where none are configured: what is encrypted then has to wait
+ * @param unknown is told the name of each key that a value needs and that is not among them
  */
-public record PayloadEncryption(Optional<HistoryKeys> keys) {
+public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unknown) {
   private static final String ENCODING = "binary/tasuki-encrypted";
   private static final String KEY = "tasuki-key";
+
+  /** Where nobody is to be told of unknown keys. */
+  public PayloadEncryption(Optional<HistoryKeys> keys) {
+    this(keys, _ -> {});
+  }
 
   public static boolean isEncrypted(Payload payload) {
     return StoredPayload.encodingOf(payload).equals(ENCODING);
@@ -71,13 +78,16 @@ public record PayloadEncryption(Optional<HistoryKeys> keys) {
    * @throws RunbookException {@code PAYLOAD_UNREACHABLE}
    */
   public HistoryKey key(String name) {
-    return keys.flatMap(all -> all.named(name))
-        .orElseThrow(
-            () ->
-                ClaimCheck.trouble(
-                    new RunbookException(
-                        RunbookError.PAYLOAD_UNREACHABLE,
-                        "a value needs the history key \"%s\", which is not known here; give starters and workers the same keys.history in tasuki.yml"
-                            .formatted(ShortText.of(name.replaceAll("[^ -~]", "?"), 80)))));
+    Optional<HistoryKey> key = keys.flatMap(all -> all.named(name));
+    if (key.isPresent()) {
+      return key.get();
+    }
+    String shown = ShortText.of(name.replaceAll("[^ -~]", "?"), 80);
+    unknown.accept(shown);
+    throw ClaimCheck.trouble(
+        new RunbookException(
+            RunbookError.PAYLOAD_UNREACHABLE,
+            "a value needs the history key \"%s\", which is not known here; give starters and workers the same keys.history in tasuki.yml"
+                .formatted(shown)));
   }
 }

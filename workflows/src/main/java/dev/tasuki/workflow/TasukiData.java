@@ -12,6 +12,7 @@ import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import io.temporal.payload.codec.PayloadCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The data converter that every client and worker uses, so that histories replay everywhere. */
 public final class TasukiData {
@@ -27,6 +28,17 @@ public final class TasukiData {
    */
   public static DataConverter converter(Optional<PayloadStore> store) {
     return converter(store, RECENT_BYTES);
+  }
+
+  /**
+   * The same for a process without history keys.
+   *
+   * @param unknownKeys is told the name of the key of each encrypted value that it meets
+   */
+  public static DataConverter converter(
+      Optional<PayloadStore> store, Consumer<String> unknownKeys) {
+    return new CodecDataConverter(
+        json(), List.of(storing(store, new PayloadEncryption(Optional.empty(), unknownKeys))));
   }
 
   static DataConverter converter(Optional<PayloadStore> store, long recentBytes) {

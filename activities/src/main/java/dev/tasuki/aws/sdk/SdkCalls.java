@@ -1,6 +1,5 @@
 package dev.tasuki.aws.sdk;
 
-import com.google.common.base.Throwables;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.AuditIds;
 import dev.tasuki.activity.NetworkFailures;
@@ -16,6 +15,7 @@ import dev.tasuki.aws.call.ErrorCodes;
 import dev.tasuki.aws.call.NoAwsAnswer;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -180,7 +180,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   private static NoAwsAnswer unanswered(
       AwsCall call, AwsGrant grant, Transmission transmission, RuntimeException thrown) {
     String where = "%s (%s, %s)".formatted(call, grant.account(), grant.region());
-    String cause = Throwables.getRootCause(thrown).getClass().getSimpleName();
+    String cause = CauseText.of(thrown);
     if (thrown.getCause() instanceof ConnectTimeoutException
         || new NetworkFailures().read(thrown).orElse(null) instanceof TargetFailure.Unsent) {
       return new NoAwsAnswer("%s could not be sent to AWS: %s".formatted(where, cause), false);

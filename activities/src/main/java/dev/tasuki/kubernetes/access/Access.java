@@ -8,7 +8,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -40,7 +39,7 @@ record Access(Config config, Optional<BearerToken> token) {
       InstantSource clock) {
     Access login =
         switch (access.login()) {
-          case Login.Kubeconfig at -> new Access(kubeconfig(cluster, at), Optional.empty());
+          case Login.Kubeconfig at -> new Access(kubeconfig(cluster, access, at), Optional.empty());
           case Login.InCluster _ -> inCluster(cluster, environment);
           case Login.Eks at ->
               new Access(
@@ -99,13 +98,9 @@ record Access(Config config, Optional<BearerToken> token) {
         .build();
   }
 
-  private static Config kubeconfig(Cluster cluster, Login.Kubeconfig at) {
-    String context = at.context().orElse("");
-    if (at.file().isEmpty()) {
-      return context.isEmpty() ? Config.autoConfigure(null) : Config.autoConfigure(context);
-    }
-    File file = readable(cluster, "kubeconfig", at.file().get()).toFile();
-    return context.isEmpty() ? Config.fromKubeconfig(file) : Config.fromKubeconfig(context, file);
+  private static Config kubeconfig(Cluster cluster, ClusterAccess access, Login.Kubeconfig at) {
+    at.file().ifPresent(file -> readable(cluster, "kubeconfig", file));
+    return Kubeconfigs.read(cluster.name(), at, access.endpoint().isEmpty());
   }
 
   private static Access inCluster(Cluster cluster, Function<String, @Nullable String> environment) {

@@ -3,6 +3,7 @@ package dev.tasuki.kubernetes.access;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Guarded;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.Config;
@@ -71,8 +72,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         new ClusterConnection(
             () -> {
               Access how = Access.of(cluster, access, eks, System::getenv, InstantSource.system());
-              return new ClusterConnection.Key(
-                  client(how.config(), cluster.name(), identity, how.token()), how.token());
+              return new ClusterConnection.Key(client(how, cluster.name(), identity), how.token());
             },
             client -> first.at(cluster.name(), identity, client)));
   }
@@ -111,6 +111,20 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   /** A client that keeps the contracts' times and repeats nothing. */
   static KubernetesClient client(Config config) {
     return client(config, "cluster", Identity.CHANGE, Optional.empty());
+  }
+
+  /** Making a client sends nothing, so whatever fails here lies in its settings. */
+  private static KubernetesClient client(Access how, String cluster, Identity identity) {
+    try {
+      return client(how.config(), cluster, identity, how.token());
+    } catch (RunbookException e) {
+      throw e;
+    } catch (RuntimeException mayQuoteAKey) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED,
+          "the server address, a certificate or the client key of cluster \"%s\" cannot be used (%s); correct it in the kubeconfig or in tasuki.yml, then retry"
+              .formatted(cluster, CauseText.of(mayQuoteAKey)));
+    }
   }
 
   private static KubernetesClient client(

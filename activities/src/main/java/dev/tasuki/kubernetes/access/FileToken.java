@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.access;
 
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class FileToken implements BearerToken {
         return token;
       }
     } catch (IOException e) {
-      throw unusable("cannot be read (%s)".formatted(e.getClass().getSimpleName()), e);
+      throw unusable("cannot be read (%s)".formatted(CauseText.ofFile(e)), e);
     }
     throw unusable("is empty", null);
   }

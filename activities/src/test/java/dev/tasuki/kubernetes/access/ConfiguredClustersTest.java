@@ -3,10 +3,13 @@ package dev.tasuki.kubernetes.access;
 import static dev.tasuki.activity.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.tasuki.activity.Calls;
+import dev.tasuki.activity.FailureMapper;
 import dev.tasuki.activity.Hand;
 import dev.tasuki.activity.RecordingAttempt;
 import dev.tasuki.activity.TargetFailure;
@@ -17,6 +20,7 @@ import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.kubernetes.node.CordonNodeHand;
 import dev.tasuki.problem.RunbookError;
+import io.temporal.failure.ApplicationFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ConfiguredClustersTest {
   private static final String NAME = Calls.CLUSTER.name();
@@ -52,6 +60,52 @@ class ConfiguredClustersTest {
             NAME,
             RecordingApi.access(folder, api.url(), "reads"),
             Optional.of(RecordingApi.access(folder, api.url(), "changes"))));
+  }
+
+  static Stream<Arguments> brokenKubeconfigs() {
+    String whole =
+        """
+        apiVersion: v1
+        kind: Config
+        clusters: [ { name: c, cluster: { server: "https://127.0.0.1:1" } } ]
+        users: [ { name: u, user: { token: s3cr3t } } ]
+        contexts: [ { name: x, context: { cluster: c, user: u } } ]
+        current-context: x
+        """;
+    return Stream.of(
+        arguments("{ users: [ { user: { token: s3cr3t", "cannot be parsed"),
+        arguments(whole.replace("s3cr3t } } ]", "\"s3cr3t"), "cannot be parsed"),
+        arguments("users: s3cr3t", "cannot be parsed"),
+        arguments("", "kubeconfig"),
+        arguments(whole.replace(": x", ": other"), "has no context \"x\""),
+        arguments(whole.replace("cluster: c,", "cluster: d,"), "names no API server"),
+        arguments(
+            whole.replace(
+                "token: s3cr3t", "client-certificate-data: s3cr3t, client-key-data: s3cr3t"),
+            "a certificate or the client key"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("brokenKubeconfigs")
+  void aBrokenKubeconfigIsNamedIsNotRetriedAndIsNeverQuoted(String text, String said)
+      throws IOException {
+    Path file = Files.writeString(folder.resolve("kubeconfig"), text);
+    ClusterAccess access =
+        ClusterAccess.of(new ClusterAccess.Login.Kubeconfig(Optional.of(file), Optional.of("x")));
+    try (ConfiguredClusters clusters =
+        clusters(RecordingApi.cluster(NAME, access, Optional.empty()))) {
+      Exception thrown = catchException(() -> clusters.of(NAME, Identity.READ));
+      ApplicationFailure failure =
+          new FailureMapper(List.of(new KubernetesFailures()))
+              .map(thrown, new FailureMapper.Progress("kubernetes.get", false, false));
+
+      assertThat(failure.getType()).isEqualTo("TSK411");
+      assertThat(failure.isNonRetryable()).isTrue();
+      assertThat(thrown)
+          .hasMessageContainingAll(said, NAME)
+          .hasMessageNotContaining("s3cr3t")
+          .hasNoCause();
+    }
   }
 
   @Test

@@ -201,6 +201,11 @@ public final class ChainedJournal implements Journal {
     return away().map(Outage::why);
   }
 
+  @Override
+  public Optional<String> spoolProblem() {
+    return spool.flatMap(JournalSpool::problem);
+  }
+
   private Optional<Outage> away() {
     return outage.or(
         () ->
@@ -262,9 +267,7 @@ public final class ChainedJournal implements Journal {
                     "dropped", writer.clock().instant(), "", Long.toString(count), Map.of()));
       }
     } catch (IOException | RuntimeException e) {
-      String why =
-          JournalEntry.line(
-              e instanceof RunbookException ? String.valueOf(e.getMessage()) : e.toString());
+      String why = StoreFailures.text(e);
       if (outage.isEmpty() && !closed) {
         LOG.error(
             "{}: the journal cannot be written: {}", RunbookError.JOURNAL_UNREACHABLE.id(), why);

@@ -48,6 +48,9 @@ final class JournalSpool {
     void note(JournalEntry entry);
   }
 
+  private record Failure(long nanos, String why) {}
+
+  private volatile Optional<Failure> failure = Optional.empty();
   private final SpoolFolder folder;
   private final ChainedJournal.Writer writer;
   private final Owner owner;
@@ -88,6 +91,13 @@ final class JournalSpool {
     return Collections.unmodifiableCollection(onDisk.values());
   }
 
+  /** Why the folder cannot be used. What failed is tried again, so an old failure is over. */
+  Optional<String> problem() {
+    return failure
+        .filter(last -> System.nanoTime() - last.nanos() < BETWEEN_LOOKS.multipliedBy(2).toNanos())
+        .map(Failure::why);
+  }
+
   private static String padded(long number) {
     return Long.toString(1_000_000_000_000_000L + number).substring(1);
   }
@@ -119,12 +129,13 @@ final class JournalSpool {
     try {
       task.run();
     } catch (IOException | RuntimeException e) {
+      failure = Optional.of(new Failure(System.nanoTime(), StoreFailures.text(e)));
       if (System.nanoTime() - failedNanos >= Duration.ofMinutes(1).toNanos()) {
         failedNanos = System.nanoTime();
         LOG.error(
             "{}: the journal's spool cannot be used, so entries wait in memory: {}",
             RunbookError.JOURNAL_UNREACHABLE.id(),
-            JournalEntry.line(e.toString()));
+            StoreFailures.text(e));
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.Secrets;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.chain.StoreFailures;
 import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
@@ -23,21 +24,27 @@ import java.util.function.Supplier;
 public final class JournalCheckup implements Checkup {
   private static final String PART = "journal";
   private final Supplier<Optional<String>> trouble;
+  private final Supplier<Optional<String>> spool;
   private final Locale language;
 
-  private JournalCheckup(Supplier<Optional<String>> trouble, Locale language) {
+  private JournalCheckup(
+      Supplier<Optional<String>> trouble, Supplier<Optional<String>> spool, Locale language) {
     this.trouble = trouble;
+    this.spool = spool;
     this.language = language;
   }
 
   /** Of a running process. */
   public static Checkup of(Journal journal) {
-    return new JournalCheckup(journal::trouble, Locale.ENGLISH);
+    return new JournalCheckup(
+        () -> journal.trouble().map("the journal cannot be written: %s"::formatted),
+        journal::spoolProblem,
+        Locale.ENGLISH);
   }
 
   /** For the doctor, who tries the key and reads the last segment, and writes nothing. */
   public static Checkup of(JournalSettings settings, Secrets secrets, Locale language) {
-    return new JournalCheckup(() -> read(settings, secrets), language);
+    return new JournalCheckup(() -> read(settings, secrets), Optional::empty, language);
   }
 
   private static Optional<String> read(JournalSettings settings, Secrets secrets) {
@@ -52,7 +59,7 @@ public final class JournalCheckup implements Checkup {
                   .flaws(Optional.empty(), settings.verifying().values());
       return flaws.stream().findFirst().or(() -> withoutSpool(settings));
     } catch (IOException e) {
-      return Optional.of("the journal cannot be read: " + e);
+      return Optional.of("the journal cannot be read: " + StoreFailures.text(e));
     } catch (RunbookException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -76,18 +83,27 @@ public final class JournalCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    return List.of(
+    Diagnosis store =
         trouble
             .get()
-            .map(
-                why ->
-                    Diagnosis.degraded(
-                        PART,
-                        Sentences.in(why, language),
-                        Sentences.in("docs/journal.md says how to mend it", language)))
+            .map(why -> degraded(PART, why))
             .orElseGet(
                 () ->
                     Diagnosis.good(
-                        PART, Sentences.in("its key signs and its store can be read", language))));
+                        PART, Sentences.in("its key signs and its store can be read", language)));
+    return spool
+        .get()
+        .map(
+            "the spool cannot be used, so entries wait in memory and a restart loses them: %s"
+                ::formatted)
+        .map(why -> List.of(store, degraded(PART + ".spool", why)))
+        .orElse(List.of(store));
+  }
+
+  private Diagnosis degraded(String part, String why) {
+    return Diagnosis.degraded(
+        part,
+        Sentences.in(why, language),
+        Sentences.in("docs/journal.md says how to mend it", language));
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.chain.ChainedJournal;
@@ -12,6 +13,7 @@ import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.json.Json;
 import dev.tasuki.signature.LineKey;
@@ -108,6 +110,33 @@ final class JournalSpoolTest {
       }
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void aStoreAndASpoolThatCannotBeUsedAreEachNamedWithTheirCause() throws IOException {
+    Files.delete(spool);
+    Files.writeString(spool, "");
+    try (Journal journal =
+        writer(
+            new JournalFolder(root.resolve("unmounted")),
+            SampleJournal.KEY,
+            true,
+            Duration.ofSeconds(2))) {
+      assertThatThrownBy(() -> journal.append(entry("refused")))
+          .hasMessageEndingWith("unmounted\" does not exist");
+
+      assertThat(JournalCheckup.of(journal).look())
+          .map(Diagnosis::line)
+          .satisfiesExactly(
+              store ->
+                  assertThat(store)
+                      .startsWith("journal: the journal cannot be written")
+                      .contains("does not exist"),
+              waiting ->
+                  assertThat(waiting)
+                      .startsWith("journal.spool: ")
+                      .contains("a file is in the way"));
     }
   }
 

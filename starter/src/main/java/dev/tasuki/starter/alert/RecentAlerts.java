@@ -3,6 +3,7 @@ package dev.tasuki.starter.alert;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.tasuki.api.AlertEntry;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.starter.text.Bounded;
 import java.io.IOException;
 import java.io.InputStream;
@@ -113,7 +114,7 @@ public final class RecentAlerts implements AutoCloseable {
           .<List<AlertEntry>>readValue(in.readNBytes(FILE_BYTES))
           .stream();
     } catch (IOException e) {
-      LOG.warn("the alerts in {} are not listed: {}", other, e.getClass().getSimpleName());
+      LOG.warn("the alerts in {} are not listed: {}", other, CauseText.ofFile(e));
       return Stream.empty();
     }
   }

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.StartRecord;
@@ -141,7 +142,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
           ? Optional.empty()
           : Optional.of("HTTP " + answer.statusCode());
     } catch (IOException e) {
-      return Optional.of(e.getClass().getSimpleName());
+      return Optional.of(CauseText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the starter is being stopped", e);

@@ -7,6 +7,7 @@ import dev.tasuki.incident.text.IncidentText;
 import dev.tasuki.incident.text.IncidentText.Section;
 import dev.tasuki.incident.text.Wording;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.TerminalText;
 import java.net.URI;
@@ -16,7 +17,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -90,8 +90,7 @@ public final class SummaryWording {
         | JsonProcessingException
         | IllegalArgumentException e) {
       // Only the kind is told: a message may quote the token or the answer.
-      return without(
-          words, "failed", Objects.requireNonNullElse(e.getCause(), e).getClass().getSimpleName());
+      return without(words, "failed", CauseText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the starter is being stopped", e);

@@ -3,12 +3,12 @@ package dev.tasuki.starter.sender;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Suppliers;
-import com.google.common.base.Throwables;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
@@ -194,7 +194,7 @@ public final class SnsTopics {
       return answer.body();
     } catch (CompletionException e) {
       call.cancel(true);
-      throw unanswered(uri, Throwables.getRootCause(e).getClass().getSimpleName());
+      throw unanswered(uri, CauseText.of(e));
     }
   }
 

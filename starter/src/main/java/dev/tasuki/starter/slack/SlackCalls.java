@@ -10,6 +10,7 @@ import com.slack.api.util.http.SlackHttpClient;
 import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class SlackCalls implements AutoCloseable {
     } catch (SlackApiException e) {
       throw new Failed("HTTP " + e.getResponse().code());
     } catch (IOException | JsonParseException e) {
-      throw new Failed(e.getClass().getSimpleName());
+      throw new Failed(CauseText.of(e));
     }
   }
 
@@ -155,8 +156,7 @@ final class SlackCalls implements AutoCloseable {
     try (okhttp3.Response answer = slack.getHttpClient().postJsonBody(url, json(said))) {
       return answer.isSuccessful();
     } catch (IOException e) {
-      LOG.warn(
-          "an answer by response_url could not be delivered: {}", e.getClass().getSimpleName());
+      LOG.warn("an answer by response_url could not be delivered: {}", CauseText.of(e));
       return false;
     }
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.slack.api.Slack;
 import com.slack.api.socket_mode.SocketModeClient;
 import dev.tasuki.json.Json;
+import dev.tasuki.problem.CauseText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class SlackSocket implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOG.warn(
           "Socket Mode is not connected ({}); it is tried again, and tasuki doctor says why",
-          e.getClass().getSimpleName());
+          CauseText.of(e));
     }
   }
 
