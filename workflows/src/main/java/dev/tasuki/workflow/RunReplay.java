@@ -4,6 +4,8 @@ import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.run.RunView;
 import io.temporal.api.history.v1.History;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -46,8 +48,9 @@ public final class RunReplay {
   }
 
   /** The run after the last workflow task that a worker completed. */
-  public synchronized RunView lastView(String id) {
-    List<HistoryEvent> events = client.fetchHistory(id).getEvents();
+  public synchronized RunView lastView(WorkflowExecutionHistory whole) {
+    String id = whole.getWorkflowExecution().getWorkflowId();
+    List<HistoryEvent> events = whole.getEvents();
     if (events.stream().noneMatch(HistoryEvent::hasWorkflowTaskCompletedEventAttributes)) {
       return atBeginning(id, events.getFirst().getWorkflowExecutionStartedEventAttributes());
     }
@@ -62,6 +65,18 @@ public final class RunReplay {
     } finally {
       replayed.set(Optional.empty());
     }
+  }
+
+  /**
+   * A run counts a change as begun when it hears of the attempt's end. One that has stopped never
+   * will, so whatever it has under way may have happened.
+   */
+  static RunView stopped(Interpreter run) {
+    for (StepMemory step : run.memory().steps.values()) {
+      step.began |=
+          step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing;
+    }
+    return run.view();
   }
 
   /**

@@ -153,7 +153,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   started -> new RunJournal(Journal.NONE, none, started),
                   Locale.ENGLISH,
                   ZoneOffset.UTC);
-          views.accept(() -> run.started.noted(run.interpreter().view()));
+          views.accept(() -> run.started.noted(RunReplay.stopped(run.interpreter())));
           return run;
         },
         WorkflowImplementationOptions.getDefaultInstance());

@@ -108,6 +108,22 @@ final class HistoryProtectionTest {
   }
 
   @Test
+  void aProcessReportsAKeyThatItLacksUntilNothingHasNeededItForAWhile() {
+    Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
+    Instant[] now = {NOW};
+    HistoryProtection keyless =
+        new HistoryProtection(Optional.empty(), store, () -> now[0], (_, _) -> {});
+    assertThat(keyless.checkup().look()).isEmpty();
+
+    assertThatThrownBy(() -> read(keyless.clientOptions().build().getDataConverter(), value))
+        .isInstanceOf(RunbookException.class);
+
+    assertThat(keyless.checkup().look().getFirst().line()).contains("keys.history", OLD.name());
+    now[0] = NOW.plusSeconds(3_600);
+    assertThat(keyless.checkup().look()).isEmpty();
+  }
+
+  @Test
   void anEarlierKeyProvesUntilItIsRetiredAndDecryptsForEver() {
     Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
     HistoryKey retired = new HistoryKey("old", SECRET, Optional.of(NOW));

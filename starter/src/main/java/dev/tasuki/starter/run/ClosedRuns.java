@@ -42,7 +42,8 @@ public final class ClosedRuns {
   RunView view(WorkflowExecutionDescription run) {
     ListedRun listed = new ListedRun(run);
     try {
-      return ended(run, replay.lastView(listed.id()));
+      return ended(
+          run, replay.lastView(client.fetchHistory(listed.id(), run.getExecution().getRunId())));
     } catch (RuntimeException e) {
       throw TemporalFailures.reported(e)
           .orElseGet(
