@@ -26,15 +26,21 @@ public record RunEntries(
   /** The detail that names a sealed answer in the payload store. */
   public static final String SEALED = "sealed";
 
+  /** The detail of a start and an end that tells two runs of one id apart. */
+  public static final String FIRST_RUN_ID = "firstRunId";
+
+  public static final String START = "start";
+  public static final String END = "end";
+
   /** A child's start names no person, since nobody signed it. A reset makes no second start. */
   public JournalEntry start(Signed<StartRecord> signed, boolean child) {
     StartRecord start = signed.body();
     Map<String, Object> details =
         SignedEntries.details(child ? Signed.unsigned(start) : signed, keys);
     details.put(DEFINITION, start.definitionDigest());
-    details.put("firstRunId", run.firstRunId());
+    details.put(FIRST_RUN_ID, run.firstRunId());
     return entry(
-            "start",
+            START,
             "",
             "",
             child ? "" : start.requester().name(),
@@ -122,12 +128,14 @@ public record RunEntries(
     List<String> steps =
         view.steps().stream().map(step -> step.path() + ": " + step.state().word()).toList();
     return entry(
-        "end",
+        END,
         "",
         view.state().word(),
         "",
         view.now(),
         Map.of(
+            FIRST_RUN_ID,
+            run.firstRunId(),
             "outcome",
             view.state(),
             "changes",
@@ -140,12 +148,24 @@ public record RunEntries(
             view.notes()));
   }
 
+  /**
+   * Whether an end is known to be that of the run with this first run id. Earlier releases did not
+   * write it: there the entry's id says so, unless the run went on in another execution.
+   */
+  public static boolean isEndOf(JournalEntry end, String firstRunId) {
+    String outcome = String.valueOf(end.details().get("outcome"));
+    return firstRunId.equals(end.details().get(FIRST_RUN_ID))
+        || end.id().equals(id(END, end.run(), firstRunId, "", outcome));
+  }
+
+  private static String id(String kind, String run, String execution, String step, String key) {
+    return JournalEntry.shortDigest(String.join("\n", kind, run, execution, step, key));
+  }
+
   private JournalEntry entry(
       String kind, String step, String key, String person, String text, Map<String, ?> details) {
-    String id =
-        JournalEntry.shortDigest(String.join("\n", kind, run.workflowId(), execution, step, key));
     return new JournalEntry(
-        id,
+        id(kind, run.workflowId(), execution, step, key),
         kind,
         now,
         person,

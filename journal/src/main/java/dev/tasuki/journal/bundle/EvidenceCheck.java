@@ -22,7 +22,8 @@ import java.util.stream.Gatherers;
 /**
  * What a bundle proves by itself.
  *
- * @param whole whether it reaches from the run's start to its end
+ * @param whole whether it holds one run, from its start to its end
+ * @param runs that had this id, each judged by itself
  * @param head the pin of its last segment, which {@code audit verify} finds in the journal
  * @param keys that signed the journal
  * @param starterKeys that signed starts and decisions
@@ -32,6 +33,7 @@ public record EvidenceCheck(
     String run,
     int entries,
     boolean whole,
+    List<BundledRun> runs,
     String head,
     List<String> keys,
     List<String> starterKeys,
@@ -74,16 +76,12 @@ public record EvidenceCheck(
     }
     checkFiles(bundle, run, entries, flaws);
     List<String> starterKeys = starterKeys(entries, flaws);
-    List<String> kinds =
-        entries.stream()
-            .map(StoredEntry::entry)
-            .filter(entry -> entry.run().equals(run))
-            .map(JournalEntry::kind)
-            .toList();
+    List<BundledRun> runs = BundledRun.among(run, entries);
     return new EvidenceCheck(
         run,
         entries.size(),
-        kinds.containsAll(List.of("start", "end")),
+        runs.size() == 1 && runs.getFirst().whole(),
+        runs,
         heads.getLast().pin(),
         keys,
         starterKeys,
