@@ -1,21 +1,38 @@
 package dev.tasuki.e2e;
 
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.installation.Ports;
+import dev.tasuki.journal.store.SharedJournal;
+import dev.tasuki.json.Json;
+import dev.tasuki.namespace.sharing.SharingCheckup;
+import dev.tasuki.namespace.sharing.SharingWatch;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.SlackStandIn;
 import dev.tasuki.sandbox.slack.SlackUser;
 import dev.tasuki.signature.SigningKeys;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,6 +77,72 @@ final class DoctorIT {
     Cli.Said said = doctor(sandbox.configuration());
     assertThat(said.text()).endsWith("All is well.\n");
     assertThat(said.code()).isZero();
+  }
+
+  @Test
+  void aProcessWithAnotherJournalAndFreezeIsNamedByHealthAndDoctorUntilItIsPutRight(Sandbox sandbox)
+      throws IOException {
+    TasukiConfiguration same = read(sandbox.configuration());
+    Path journal = ((JournalSettings.InFolder) same.journal().orElseThrow().location()).folder();
+    Path other = sandbox.configuration().resolveSibling("other.yml");
+    Files.writeString(
+        other,
+        Files.readString(sandbox.configuration())
+                .replace(
+                    Json.write(journal.toString()),
+                    Json.write(Files.createDirectory(folder.resolve("journal")).toString()))
+            + "freezes: { past: { from: 2020-01-01T00:00:00Z, until: 2020-01-02T00:00:00Z } }\n");
+    List<Integer> ports = List.of(same.worker().managementPort(), same.starter().managementPort());
+    try (Frontend temporal = new Frontend(sandbox)) {
+      try (SharingWatch stranger = join(read(other), temporal)) {
+        await(
+            () ->
+                stranger.differences().stream()
+                    .map(Diagnosis::part)
+                    .toList()
+                    .equals(List.of("journal", "freezes")));
+        for (int port : ports) {
+          await(() -> health(port).matches(".*journal: [^\"]*worker@[^\"]*:1,.*freezes: .*"));
+        }
+        assertThat(doctor(sandbox.configuration()).text().lines())
+            .anyMatch(line -> line.matches("  journal: .* not shared with worker@.*:1, .*"))
+            .anyMatch(line -> line.matches("  freezes: .* differ from those of worker@.*:1"));
+      } finally {
+        try (SharingWatch _ = join(same, temporal)) {
+          for (int port : ports) {
+            await(() -> !health(port).contains("worker@"));
+          }
+        }
+      }
+    }
+  }
+
+  private static TasukiConfiguration read(Path file) {
+    return ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+  }
+
+  private static SharingWatch join(TasukiConfiguration configuration, Frontend temporal) {
+    Secrets secrets = Secrets.ofThisProcess();
+    return new SharingWatch(
+        SharingCheckup.Member.WORKER,
+        1,
+        configuration,
+        secrets,
+        SharedJournal.of(configuration, secrets),
+        temporal.client().getWorkflowServiceStubs());
+  }
+
+  private static void await(BooleanSupplier condition) {
+    assertThat(Await.until(ofMinutes(2), condition)).isTrue();
+  }
+
+  private static String health(int port) {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      URI ready = URI.create("http://127.0.0.1:" + port + "/health/ready");
+      return http.sendAsync(HttpRequest.newBuilder(ready).build(), BodyHandlers.ofString())
+          .join()
+          .body();
+    }
   }
 
   @Test

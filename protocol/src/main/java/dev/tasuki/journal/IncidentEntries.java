@@ -15,7 +15,7 @@ import java.util.Map;
  * one's group.
  */
 public final class IncidentEntries {
-  private static final String KIND = "incident";
+  public static final String KIND = "incident";
 
   private IncidentEntries() {}
 
@@ -31,6 +31,11 @@ public final class IncidentEntries {
                 incident + " " + IncidentWords.entry(entry, Locale.ENGLISH),
                 Map.of(KIND, incident, "entry", entry));
     return written.once(incident + " " + Json.digest(entry));
+  }
+
+  /** The id that the text of such an entry begins with; another word for a restricted incident. */
+  public static String incidentOf(String text) {
+    return text.split(" ", 2)[0];
   }
 
   /** What a starter has signed for a person, and is about to send. */

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.TerminalText;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +17,21 @@ public final class IncidentIds {
   private static final Pattern WHOLE = Pattern.compile("INC-[0-9]{4}-([0-9]{4,9}|R[0-9]{6})");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
+  private static final Pattern NUMBERED = Pattern.compile("INC-([0-9]{4})-([0-9]{4,8})");
+
   private IncidentIds() {}
+
+  /** A place among the numbers that are given in order. */
+  public record Numbered(int year, int number) {}
+
+  /** Empty for a restricted incident, and for what is no id. */
+  public static Optional<Numbered> numbered(String id) {
+    Matcher parts = NUMBERED.matcher(id);
+    return parts.matches()
+        ? Optional.of(
+            new Numbered(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2))))
+        : Optional.empty();
+  }
 
   public static String of(int year, int number) {
     return String.format(Locale.ROOT, "INC-%d-%04d", year, number);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
+import dev.tasuki.namespace.sharing.SharingWatch;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.starter.audit.Audit;
@@ -243,7 +244,8 @@ final class StarterBeans {
       TasukiConfiguration configuration,
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
-      Journal journal) {
-    return new Readiness(configuration, runbooks, temporal, journal);
+      Journal journal,
+      SharingWatch sharing) {
+    return new Readiness(configuration, runbooks, temporal, journal, sharing);
   }
 }

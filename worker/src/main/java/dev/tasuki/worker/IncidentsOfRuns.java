@@ -12,6 +12,7 @@ import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.ListedIncident;
 import dev.tasuki.incident.WantedDiagnoses;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.json.Json;
 import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.policy.IncidentNames;
@@ -60,7 +61,7 @@ public final class IncidentsOfRuns implements IncidentAccess {
     IncidentOrigin origin =
         names.origin(
             opening, IncidentRecord.ofRun(run.workflowId()), click(run, key), clock.instant());
-    return asked(() -> incidents.open(Signed.unsigned(origin)));
+    return asked(() -> incidents.open(Signed.unsigned(origin), UsedIds.NONE));
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.namespace.AttributesCheckup;
 import dev.tasuki.namespace.Namespace;
+import dev.tasuki.namespace.sharing.SharingWatch;
 import io.micronaut.context.annotation.Context;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.annotation.PostConstruct;
@@ -40,12 +41,15 @@ final class WorkerCheckups {
 
   private final CheckupRounds needed;
   private final CheckupRounds missed;
+  private final SharingWatch sharing;
 
   WorkerCheckups(
       TasukiConfiguration configuration,
       WorkflowServiceStubs temporal,
       Journal journal,
-      ConfiguredClusters clusters) {
+      ConfiguredClusters clusters,
+      SharingWatch sharing) {
+    this.sharing = sharing;
     Checkups checkups = new Checkups(LONGEST, Locale.ENGLISH);
     this.needed =
         new CheckupRounds(
@@ -85,7 +89,7 @@ final class WorkerCheckups {
 
   /** What some runs will miss. */
   Stream<Diagnosis> degraded() {
-    return wrong(Condition.DEGRADED);
+    return Stream.concat(wrong(Condition.DEGRADED), sharing.differences().stream());
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

@@ -1,5 +1,6 @@
 package dev.tasuki.coordination;
 
+import dev.tasuki.incident.IncidentIds;
 import dev.tasuki.incident.IncidentOrigin;
 import dev.tasuki.incident.ListedIncident;
 import dev.tasuki.record.Signed;
@@ -10,6 +11,7 @@ import io.temporal.workflow.UpdateValidatorMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers the incidents of a namespace, starts them, and lists them. The first opening starts it.
@@ -45,15 +47,19 @@ public interface IncidentRegister {
   @WorkflowMethod(name = TYPE)
   void keep(Listing listing);
 
-  /** Opens an incident, or finds the one that this click has opened; answers its id. */
+  /**
+   * Opens an incident, or finds the one that this click has opened; answers its id.
+   *
+   * @param journalled the highest number that the journal has; earlier releases send none
+   */
   @UpdateMethod(
       name = OPEN,
       description =
           "Opens an incident. Sent by the starter for a person, or by a worker for a run.")
-  String open(Signed<IncidentOrigin> origin);
+  String open(Signed<IncidentOrigin> origin, IncidentIds.@Nullable Numbered journalled);
 
   @UpdateValidatorMethod(updateName = OPEN)
-  void checkOpen(Signed<IncidentOrigin> origin);
+  void checkOpen(Signed<IncidentOrigin> origin, IncidentIds.@Nullable Numbered journalled);
 
   @SignalMethod(name = CHANGED, description = "How an incident stands. Sent by the incident.")
   void changed(ListedIncident incident);

@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the register for ever; its history is begun anew when it is long. */
 public final class RegisterOfIncidents implements IncidentRegister {
@@ -39,6 +40,9 @@ public final class RegisterOfIncidents implements IncidentRegister {
   private static final int LISTED = 2_000;
 
   private static final int JOINABLE_SHOWN = 100;
+
+  /** A worker of an earlier release ignores the journal's number, also where it is sent one. */
+  private static final String NUMBERS_FROM_JOURNAL = "numbers-from-journal";
 
   private final Verifier verifier;
   private final long longestHistory;
@@ -75,7 +79,7 @@ public final class RegisterOfIncidents implements IncidentRegister {
   }
 
   @Override
-  public void checkOpen(Signed<IncidentOrigin> signed) {
+  public void checkOpen(Signed<IncidentOrigin> signed, IncidentIds.@Nullable Numbered journalled) {
     allowed(
         () -> {
           IncidentOrigin origin = LedIncident.believed(signed, signed.body().person(), verifier);
@@ -84,10 +88,13 @@ public final class RegisterOfIncidents implements IncidentRegister {
   }
 
   @Override
-  public String open(Signed<IncidentOrigin> signed) {
+  public String open(Signed<IncidentOrigin> signed, IncidentIds.@Nullable Numbered journalled) {
     String key = keyOf(signed.body());
     opening.lock();
     try {
+      if (journalled != null) {
+        catchUp(journalled);
+      }
       return incidents.stream()
           .filter(one -> one.opening().equals(key))
           .map(ListedIncident::id)
@@ -95,6 +102,18 @@ public final class RegisterOfIncidents implements IncidentRegister {
           .orElseGet(() -> start(signed.body()));
     } finally {
       opening.unlock();
+    }
+  }
+
+  /** The journal is ahead after Temporal's database was lost or restored. */
+  private void catchUp(IncidentIds.Numbered journalled) {
+    int thisYear = now().atZone(ZoneOffset.UTC).getYear();
+    if (journalled.year() == thisYear
+        && journalled.number() > (thisYear == year ? number : 0)
+        && Workflow.getVersion(NUMBERS_FROM_JOURNAL, Workflow.DEFAULT_VERSION, 1)
+            != Workflow.DEFAULT_VERSION) {
+      year = thisYear;
+      number = journalled.number();
     }
   }
 

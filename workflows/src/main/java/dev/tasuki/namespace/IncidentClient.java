@@ -2,11 +2,13 @@ package dev.tasuki.namespace;
 
 import dev.tasuki.coordination.IncidentRegister;
 import dev.tasuki.coordination.IncidentWorkflow;
+import dev.tasuki.incident.IncidentIds;
 import dev.tasuki.incident.IncidentOrigin;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.ListedIncident;
 import dev.tasuki.incident.WantedDiagnoses;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Signed;
@@ -26,6 +28,7 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.converter.DataConverterException;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,8 +81,10 @@ public final class IncidentClient {
     return workflow.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
   }
 
-  /** Gives the id. */
-  public String open(Signed<IncidentOrigin> origin) {
+  /** Gives the id, whose number is higher than any that the journal has. */
+  public String open(Signed<IncidentOrigin> origin, UsedIds journalled) {
+    int year = origin.body().at().atZone(ZoneOffset.UTC).getYear();
+    IncidentIds.Numbered last = new IncidentIds.Numbered(year, journalled.lastIncident(year));
     return client
         .newUntypedWorkflowStub(
             IncidentRegister.TYPE,
@@ -92,7 +97,7 @@ public final class IncidentClient {
                 .build())
         .executeUpdateWithStart(
             update(String.class, IncidentRegister.OPEN),
-            new Object[] {origin},
+            new Object[] {origin, last},
             new Object[] {IncidentRegister.Listing.NONE});
   }
 

@@ -27,6 +27,8 @@ import dev.tasuki.incident.ListedIncident;
 import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.journal.UsedIds;
+import dev.tasuki.json.Json;
 import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Answer;
@@ -48,6 +50,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -73,6 +76,19 @@ final class LedIncidentTest {
   private final List<String> executions = new CopyOnWriteArrayList<>();
   private final List<String> gone = new CopyOnWriteArrayList<>();
   private final AtomicInteger pagerFailures = new AtomicInteger();
+  private final AtomicInteger lastInJournal = new AtomicInteger();
+  private final UsedIds journal =
+      new UsedIds() {
+        @Override
+        public Use ofRun(String id) {
+          return Use.UNUSED;
+        }
+
+        @Override
+        public int lastIncident(int year) {
+          return lastInJournal.get();
+        }
+      };
   private int clicks;
 
   @BeforeEach
@@ -86,7 +102,7 @@ final class LedIncidentTest {
     IncidentOrigin origin =
         PlayedIncident.origin(opener, PlayedIncident.opening(severity, restrictedTo), click);
     return incidents.open(
-        opener.equals(RUN) ? Signed.unsigned(origin) : KEYS.signer().sign(origin));
+        opener.equals(RUN) ? Signed.unsigned(origin) : KEYS.signer().sign(origin), journal);
   }
 
   private Answer say(String id, Person person, IncidentCommand command) {
@@ -196,6 +212,26 @@ final class LedIncidentTest {
   }
 
   @Test
+  void numbersGoOnFromTheJournalWhereTemporalIsEmptyOrBehind() throws Exception {
+    lastInJournal.set(41);
+    assertThat(openNow("after the loss")).endsWith("-0042");
+    assertThat(openNow("the journal lags")).endsWith("-0043");
+
+    lastInJournal.set(50);
+    assertThat(openNow("after the loss")).as("the same click").endsWith("-0042");
+    assertThat(openNow("after a restore")).endsWith("-0051");
+    worker.replayWorkflowExecution(temporal.getWorkflowClient().fetchHistory(IncidentRegister.ID));
+  }
+
+  private String openNow(String click) {
+    IncidentOrigin played =
+        PlayedIncident.origin(HANAKO, PlayedIncident.opening(IncidentSeverity.SEV4, ""), click);
+    SortedMap<String, Object> fields = Json.tree(played);
+    fields.put("at", Instant.ofEpochMilli(temporal.currentTimeMillis()).toString());
+    return incidents.open(KEYS.signer().sign(Json.convert(fields, IncidentOrigin.class)), journal);
+  }
+
+  @Test
   void whatNoStarterSignedIsRefused() {
     String id = open(RUN, IncidentSeverity.SEV4, "", "open");
     IncidentRecord order =
@@ -205,7 +241,7 @@ final class LedIncidentTest {
         .hasMessageContaining("is not signed");
     IncidentOrigin origin =
         PlayedIncident.origin(TARO, PlayedIncident.opening(IncidentSeverity.SEV1, ""), "c");
-    assertThatThrownBy(() -> incidents.open(Signed.unsigned(origin)))
+    assertThatThrownBy(() -> incidents.open(Signed.unsigned(origin), journal))
         .rootCause()
         .hasMessageContaining("is not signed");
     assertThat(incidents.view(id).unconfirmed()).isTrue();

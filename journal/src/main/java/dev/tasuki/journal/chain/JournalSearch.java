@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,10 @@ public record JournalSearch(
   /** All of one run. */
   public static JournalSearch ofRun(String run) {
     return new JournalSearch(Instant.EPOCH, Instant.MAX, List.of(), "", "", "", run);
+  }
+
+  static JournalSearch ofKinds(List<String> kinds) {
+    return new JournalSearch(Instant.EPOCH, Instant.MAX, kinds, "", "", "", "");
   }
 
   /** What fits, in the order of the journal. The stream throws {@link UncheckedIOException}. */
@@ -73,6 +78,11 @@ public record JournalSearch(
     return low;
   }
 
+  /** What may fit in a full volume; empty if it has no index yet. */
+  Optional<List<JournalRow>> inIndex(JournalStore store, long volume) throws IOException {
+    return store.read(JournalNames.index(volume)).map(index -> candidates(volume, index));
+  }
+
   /** Decodes only the lines in which a wanted word stands. */
   private List<JournalRow> candidates(long volume, byte[] index) {
     List<JournalRow> rows = new ArrayList<>();
@@ -101,11 +111,16 @@ public record JournalSearch(
   }
 
   private List<JournalRow> withoutIndex(JournalStore store, long volume, long last) {
+    return inSegments(
+        store,
+        volume * JournalNames.VOLUME + 1,
+        Math.min(last, (volume + 1) * JournalNames.VOLUME));
+  }
+
+  /** What may fit in these segments, both included. */
+  List<JournalRow> inSegments(JournalStore store, long first, long last) {
     return ReadAhead.of(
-            store,
-            volume * JournalNames.VOLUME + 1,
-            Math.min(last, (volume + 1) * JournalNames.VOLUME),
-            number -> SegmentSkim.read(store, number).rows(this::namesKind))
+            store, first, last, number -> SegmentSkim.read(store, number).rows(this::namesKind))
         .flatMap(List::stream)
         .toList();
   }

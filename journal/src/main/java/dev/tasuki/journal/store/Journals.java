@@ -6,7 +6,9 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.installation.Release;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.journal.chain.ChainedJournal;
+import dev.tasuki.journal.chain.JournalIds;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -65,6 +67,14 @@ public final class Journals {
             name + " " + settings.fileDigest(),
             details(configuration, settings)));
     return journal;
+  }
+
+  /** The ids that the journal has; it begins to read them at once. */
+  public static UsedIds usedIds(TasukiConfiguration configuration, Secrets secrets) {
+    return configuration
+        .journal()
+        .<UsedIds>map(at -> new JournalIds(store(at.location(), secrets), System::nanoTime))
+        .orElse(UsedIds.NONE);
   }
 
   static LineKey key(JournalSettings settings, Secrets secrets) {

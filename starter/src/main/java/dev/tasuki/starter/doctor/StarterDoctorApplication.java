@@ -13,9 +13,11 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.message.TerminalLanguage;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
+import dev.tasuki.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +64,9 @@ public final class StarterDoctorApplication {
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
     configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
+    all.add(
+        SharingCheckup.ofDoctor(
+            configuration, secrets, SharedJournal.of(configuration, secrets), temporal, language));
     all.add(new RunbooksCheckup(configuration, language));
     all.add(new PolicyCheckup(configuration, language));
     configuration

@@ -11,6 +11,7 @@ import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.namespace.AttributesCheckup;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
+import dev.tasuki.namespace.sharing.SharingWatch;
 import dev.tasuki.starter.run.Runbooks;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,12 +42,15 @@ public final class Readiness implements AutoCloseable {
   private final WorkflowServiceStubs temporal;
   private final CheckupRounds store;
   private final CheckupRounds attributes;
+  private final SharingWatch sharing;
 
   public Readiness(
       TasukiConfiguration configuration,
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
-      Journal journal) {
+      Journal journal,
+      SharingWatch sharing) {
+    this.sharing = sharing;
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.temporal = temporal;
@@ -81,7 +86,11 @@ public final class Readiness implements AutoCloseable {
         missing,
         runbooks.bundleInForce(),
         runbooks.bundleRefused(),
-        Stream.concat(wrong(Condition.DEGRADED), runbooks.leftOut().stream())
+        Stream.of(
+                wrong(Condition.DEGRADED),
+                sharing.differences().stream(),
+                runbooks.leftOut().stream())
+            .flatMap(Function.identity())
             .map(Diagnosis::line)
             .toList());
   }

@@ -6,6 +6,7 @@ import dev.tasuki.incident.IncidentOrigin;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.ListedIncident;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -28,8 +29,10 @@ public final class TemporalIncidents {
 
   private final IncidentClient client;
   private final TemporalRuns temporal;
+  private final UsedIds journalled;
 
-  public TemporalIncidents(WorkflowClient client, TemporalRuns temporal) {
+  public TemporalIncidents(WorkflowClient client, TemporalRuns temporal, UsedIds journalled) {
+    this.journalled = journalled;
     this.client = new IncidentClient(client);
     this.temporal = temporal;
   }
@@ -51,7 +54,7 @@ public final class TemporalIncidents {
   }
 
   public String open(Signed<IncidentOrigin> origin) {
-    return temporal.inTime(IncidentRegister.ID, UNCONFIRMED, () -> client.open(origin));
+    return temporal.inTime(IncidentRegister.ID, UNCONFIRMED, () -> client.open(origin, journalled));
   }
 
   public Answer order(Signed<IncidentRecord> order) {

@@ -20,6 +20,7 @@ import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.hands.SystemCheckup;
 import dev.tasuki.iam.LeastRights;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.library.Library;
@@ -27,6 +28,7 @@ import dev.tasuki.message.Messages;
 import dev.tasuki.monitoring.MonitoringApis;
 import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
+import dev.tasuki.namespace.sharing.SharingCheckup;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
@@ -89,6 +91,9 @@ final class WorkerParts implements AutoCloseable {
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     all.add(new PayloadCheckup(configuration.evidence(), language));
     configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
+    all.add(
+        SharingCheckup.ofDoctor(
+            configuration, secrets, SharedJournal.of(configuration, secrets), temporal, language));
     all.add(
         slack
             .<Checkup>map(api -> new SlackChannelCheckup(api, channels(), language))

@@ -1,0 +1,36 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.UsedIds;
+import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.SharedJournal;
+import dev.tasuki.namespace.sharing.SharingCheckup;
+import dev.tasuki.namespace.sharing.SharingWatch;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Factory;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+
+/** What a worker follows from its start: the ids in the journal, and the other processes. */
+@Factory
+final class SharedState {
+  @Context
+  @Bean(preDestroy = "close")
+  UsedIds usedIds(TasukiConfiguration configuration, Secrets secrets) {
+    return Journals.usedIds(configuration, secrets);
+  }
+
+  @Context
+  @Bean(preDestroy = "close")
+  SharingWatch sharing(
+      TasukiConfiguration configuration, Secrets secrets, WorkflowServiceStubs temporal) {
+    return new SharingWatch(
+        SharingCheckup.Member.WORKER,
+        configuration.worker().managementPort(),
+        configuration,
+        secrets,
+        SharedJournal.of(configuration, secrets),
+        temporal);
+  }
+}
