@@ -18,6 +18,7 @@ import dev.tasuki.incident.rule.IncidentSeverity;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.json.Json;
 import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.problem.RunbookException;
@@ -122,6 +123,7 @@ final class BusyIncidentIT {
         new IncidentsOfRuns(
             client,
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow(),
+            UsedIds.NONE,
             InstantSource.system(),
             ForkJoinPool.commonPool());
     workers.add(work(client));

@@ -18,6 +18,7 @@ import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.Freezing;
 import dev.tasuki.starter.run.LeftOutFiles;
+import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.Overviews;
 import dev.tasuki.starter.run.PlannedGates;
@@ -92,6 +93,7 @@ final class StarterBeans {
       TemporalRuns temporal,
       SearchableNamespace namespace,
       RunIndex index,
+      LostRuns lost,
       RunOccasions occasions,
       Signer signer,
       Allowances allowances,
@@ -104,6 +106,7 @@ final class StarterBeans {
         temporal,
         namespace,
         index,
+        lost,
         new RunLinks(configuration),
         occasions,
         signer,

@@ -22,6 +22,7 @@ import dev.tasuki.hands.IncidentHands;
 import dev.tasuki.hands.InstallationHands;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
@@ -100,9 +101,10 @@ final class HandsFactory {
   }
 
   @Singleton
-  IncidentsOfRuns incidents(TasukiConfiguration configuration, WorkflowClient client) {
+  IncidentsOfRuns incidents(
+      TasukiConfiguration configuration, WorkflowClient client, UsedIds journalled) {
     return new IncidentsOfRuns(
-        client, configuration, InstantSource.system(), ForkJoinPool.commonPool());
+        client, configuration, journalled, InstantSource.system(), ForkJoinPool.commonPool());
   }
 
   @Singleton

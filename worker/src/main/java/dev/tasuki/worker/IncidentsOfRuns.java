@@ -42,16 +42,19 @@ public final class IncidentsOfRuns implements IncidentAccess {
 
   private final IncidentClient incidents;
   private final IncidentNames names;
+  private final UsedIds journalled;
   private final InstantSource clock;
   private final ScheduledExecutorService deadlines;
 
   public IncidentsOfRuns(
       WorkflowClient client,
       TasukiConfiguration configuration,
+      UsedIds journalled,
       InstantSource clock,
       ScheduledExecutorService deadlines) {
     this.incidents = new IncidentClient(client);
     this.names = new IncidentNames(configuration);
+    this.journalled = journalled;
     this.clock = clock;
     this.deadlines = deadlines;
   }
@@ -61,7 +64,7 @@ public final class IncidentsOfRuns implements IncidentAccess {
     IncidentOrigin origin =
         names.origin(
             opening, IncidentRecord.ofRun(run.workflowId()), click(run, key), clock.instant());
-    return asked(() -> incidents.open(Signed.unsigned(origin), UsedIds.NONE));
+    return asked(() -> incidents.open(Signed.unsigned(origin), journalled));
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.journal.UsedIds;
 import dev.tasuki.json.Json;
 import dev.tasuki.namespace.IncidentClient;
 import dev.tasuki.signature.SigningKeys;
@@ -89,7 +90,8 @@ final class LegalDeadlinesTest {
     if (version < IncidentOrigin.CALENDAR_DAYS) {
       origin.at("/rules/reporting").forEach(duty -> ((ObjectNode) duty).remove("calendar"));
     }
-    return incidents.open(KEYS.signer().sign(Json.read(origin.toString(), IncidentOrigin.class)));
+    return incidents.open(
+        KEYS.signer().sign(Json.read(origin.toString(), IncidentOrigin.class)), UsedIds.NONE);
   }
 
   private void say(String id, IncidentCommand command) {

@@ -16,6 +16,7 @@ import dev.tasuki.starter.readiness.ReadinessPairs.Pair;
 import dev.tasuki.starter.readiness.ReadinessWorkflow.Checked;
 import dev.tasuki.starter.readiness.ReadinessWorkflow.Next;
 import dev.tasuki.starter.readiness.ReadinessWorkflow.Turn;
+import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runbooks;
@@ -46,6 +47,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
   private final ReadinessPairs pairs;
   private final Runbooks runbooks;
   private final Runs runs;
+  private final LostRuns lost;
   private final TemporalRuns temporal;
   private final WorkflowClient client;
   private final Memories memories;
@@ -59,6 +61,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
       ReadinessPairs pairs,
       Runbooks runbooks,
       Runs runs,
+      LostRuns lost,
       TemporalRuns temporal,
       WorkflowClient client,
       Memories memories,
@@ -68,6 +71,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
     this.pairs = pairs;
     this.runbooks = runbooks;
     this.runs = runs;
+    this.lost = lost;
     this.temporal = temporal;
     this.client = client;
     this.memories = memories;
@@ -113,6 +117,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
     } catch (RunbookException e) {
       reasons.add(pairs.words(e));
     }
+    start = start.map(lost::current);
     start.flatMap(this::outcome).ifPresent(reasons::add);
     Optional<String> run = start.map(RunStart::id);
     List<Obstacle> found =
@@ -154,7 +159,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
   public boolean end(Turn turn) {
     Optional<String> open =
         Optional.ofNullable(pairs.all().get(turn.key()))
-            .map(pair -> pair.runId(turn.night()))
+            .map(pair -> lost.current(pair.runId(turn.night())))
             .filter(run -> runs.presence(run) == Runs.Presence.OPEN);
     open.ifPresent(run -> client.newUntypedWorkflowStub(run).cancel());
     return open.isPresent();

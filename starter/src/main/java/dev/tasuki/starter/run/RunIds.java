@@ -28,6 +28,21 @@ public final class RunIds {
     return joined(runbook, target, RestrictedIds.RUN_MARK + hash(cause).substring(1));
   }
 
+  /** The cause of the run that takes the place of one that Temporal has lost. */
+  static List<String> causeAfter(String lost) {
+    return List.of("after", lost);
+  }
+
+  /** The id of that run; it is restricted if the lost one was. */
+  static String after(String lost) {
+    int last = lost.lastIndexOf(':') + 1;
+    String hash = hash(causeAfter(lost));
+    return lost.substring(0, last)
+        + (lost.charAt(last) == RestrictedIds.RUN_MARK
+            ? RestrictedIds.RUN_MARK + hash.substring(1)
+            : hash);
+  }
+
   private static String joined(String runbook, String target, String hash) {
     String whole = String.join(":", runbook, target, hash);
     return WorkflowIds.fits(whole)

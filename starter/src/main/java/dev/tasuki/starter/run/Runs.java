@@ -51,6 +51,7 @@ public final class Runs {
   private final TemporalRuns temporal;
   private final SearchableNamespace namespace;
   private final RunIndex index;
+  private final LostRuns lost;
   private final RunLinks links;
   private final RunOccasions occasions;
   private final Signer signer;
@@ -69,6 +70,7 @@ public final class Runs {
       TemporalRuns temporal,
       SearchableNamespace namespace,
       RunIndex index,
+      LostRuns lost,
       RunLinks links,
       RunOccasions occasions,
       Signer signer,
@@ -83,6 +85,7 @@ public final class Runs {
     this.temporal = temporal;
     this.namespace = namespace;
     this.index = index;
+    this.lost = lost;
     this.links = links;
     this.occasions = occasions;
     this.signer = signer;
@@ -155,11 +158,12 @@ public final class Runs {
 
   /**
    * Starts a run, or joins the one of the same cause, whether that is open or closed. A start whose
-   * answer got lost may be repeated.
+   * answer got lost may be repeated. One whose run Temporal has lost gets another id.
    *
    * @throws RunbookException {@code PARAMETER_INVALID}, {@code TEMPORAL_UNREACHABLE}
    */
-  public StartAnswer start(RunStart start) {
+  public StartAnswer start(RunStart wanted) {
+    RunStart start = lost.current(wanted);
     RunbookDefinition definition = start.runbook().definition();
     SortedMap<String, Object> parameters = start.runbook().parameters(start.parameters());
     PinnedRunbook pinned = start.runbook().pin();
