@@ -24,13 +24,17 @@ import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.workflow.TaskQueues;
 import dev.tasuki.yaml.SourceText;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.filter.v1.WorkflowTypeFilter;
+import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
+import io.temporal.api.workflowservice.v1.ListOpenWorkflowExecutionsRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
-import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowOptions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -156,17 +160,35 @@ public final class Drills {
   private List<String> unmarked() {
     List<String> marked =
         configuration.incidents().drillTargets().stream().map(DrillWorkflow::idOf).toList();
-    String open = "WorkflowType = '" + DrillWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
-    try (Stream<WorkflowExecutionMetadata> found = client.listExecutions(open)) {
-      return found
-          .map(one -> one.getExecution().getWorkflowId())
-          .filter(id -> !marked.contains(id))
-          .map(id -> id.substring(id.indexOf(':') + 1))
-          .distinct()
-          .toList();
-    } catch (RuntimeException e) {
+    return open().stream()
+        .filter(one -> one.getType().getName().equals(DrillWorkflow.TYPE))
+        .map(one -> one.getExecution().getWorkflowId())
+        .filter(id -> !marked.contains(id))
+        .map(id -> id.substring(id.indexOf(':') + 1))
+        .distinct()
+        .toList();
+  }
+
+  private List<WorkflowExecutionInfo> open() {
+    var request =
+        ListOpenWorkflowExecutionsRequest.newBuilder()
+            .setNamespace(client.getOptions().getNamespace())
+            .setTypeFilter(WorkflowTypeFilter.newBuilder().setName(DrillWorkflow.TYPE));
+    List<WorkflowExecutionInfo> all = new ArrayList<>();
+    try {
+      do {
+        var page =
+            client
+                .getWorkflowServiceStubs()
+                .blockingStub()
+                .listOpenWorkflowExecutions(request.build());
+        all.addAll(page.getExecutionsList());
+        request.setNextPageToken(page.getNextPageToken());
+      } while (!request.getNextPageToken().isEmpty());
+    } catch (StatusRuntimeException e) {
       throw TemporalFailures.ofServer(e, "");
     }
+    return all;
   }
 
   private String organisers(Person person) {
