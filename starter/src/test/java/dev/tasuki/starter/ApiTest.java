@@ -91,6 +91,25 @@ final class ApiTest {
   }
 
   @Test
+  void aReasonOrAnIncidentThatIsTooLongIsRefusedRatherThanCut() {
+    String start = START.substring(0, START.lastIndexOf('}')) + ",\"%s\":\"%s\"}";
+    HttpResponse<String> reason =
+        starter.post("/api/v1/runs", ALICE, start.formatted("reason", "理".repeat(1_500)));
+    assertThat(reason.statusCode()).isEqualTo(400);
+    assertThat(reason.body()).contains("has 1500 characters; shorten it to at most 1000");
+    assertThat(
+            starter
+                .post("/api/v1/runs", ALICE, start.formatted("incident", "x".repeat(101)))
+                .body())
+        .contains("has 101 characters; shorten it to at most 100");
+    assertThat(
+            starter
+                .post("/api/v1/runs", ALICE, start.formatted("reason", "理".repeat(1_000)))
+                .statusCode())
+        .isEqualTo(202);
+  }
+
+  @Test
   void whoIsInNoGroupMayNotStart() {
     HttpResponse<String> answer =
         starter.post("/api/v1/runs", StarterFixture.BOB_IN_NO_GROUP, START);
