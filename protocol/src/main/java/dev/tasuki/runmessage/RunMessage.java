@@ -213,7 +213,7 @@ public final class RunMessage {
     Optional<String> target = Optional.of(view.target()).filter(Target::isPlace).map(Target::name);
     return Block.Row.of(
         messages.text("run.proposal", SlackText.code(next.runbook(), 100)),
-        new StartOffer(next.runbook(), target, next.parameters(), view.reason())
+        new StartOffer(next.runbook(), target, next.parameters(), view.reasonForExecution())
             .button(messages.text("button.start")));
   }
 

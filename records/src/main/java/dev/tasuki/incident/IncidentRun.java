@@ -1,6 +1,7 @@
 package dev.tasuki.incident;
 
 import dev.tasuki.message.ShortText;
+import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.CleanUp;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  * @param now what it is doing, or how it ended
  * @param waits what it asks of people now
  * @param answers what people said, without the fields of forms
+ * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
+ *     their digest
  */
 public record IncidentRun(
     String id,
@@ -35,7 +38,8 @@ public record IncidentRun(
     List<Asked> waits,
     List<RunView.Change> changes,
     List<RunView.Answered> answers,
-    List<RunView.Evidence> evidence) {
+    List<RunView.Evidence> evidence,
+    Optional<Boolean> unattended) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
 
@@ -47,6 +51,40 @@ public record IncidentRun(
     changes = List.copyOf(changes);
     answers = List.copyOf(answers);
     evidence = List.copyOf(evidence);
+  }
+
+  /** One that is no automatic diagnosis. */
+  public IncidentRun(
+      String id,
+      String runbook,
+      String title,
+      String target,
+      String mode,
+      String requester,
+      Instant started,
+      Optional<Instant> ended,
+      String state,
+      String now,
+      List<Asked> waits,
+      List<RunView.Change> changes,
+      List<RunView.Answered> answers,
+      List<RunView.Evidence> evidence) {
+    this(
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        ended,
+        state,
+        now,
+        waits,
+        changes,
+        answers,
+        evidence,
+        Optional.empty());
   }
 
   /**
@@ -75,6 +113,11 @@ public record IncidentRun(
 
   public boolean open() {
     return ended.isEmpty();
+  }
+
+  /** An automatic diagnosis that only reads ends by itself, and leaves nothing behind. */
+  public boolean blocksClosing() {
+    return open() && !(unattended.orElse(false) && waits.isEmpty() && changes.isEmpty());
   }
 
   /** Whether it is over, and was refused, aborted, has failed or is gone. */
@@ -145,7 +188,10 @@ public record IncidentRun(
         last(waits(run)),
         changes(run),
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
-        last(run.evidence()));
+        last(run.evidence()),
+        Optional.of(true)
+            .filter(
+                _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())));
   }
 
   private static List<Asked> waits(RunView run) {

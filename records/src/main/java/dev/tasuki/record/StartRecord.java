@@ -37,8 +37,13 @@ public record StartRecord(
 
   /** Whether it is a diagnosis that no person waits for: of a triage, an alert or a schedule. */
   public boolean diagnosesUnattended() {
+    return diagnosesUnattended(mode, requester, occasion.flatMap(Occasion::triage));
+  }
+
+  /** The same for what a view shows of a start. */
+  public static boolean diagnosesUnattended(Mode mode, Person requester, Optional<Triage> triage) {
     return mode == Mode.DIAGNOSE
-        && (occasion.flatMap(Occasion::triage).isPresent()
+        && (triage.isPresent()
             || Stream.of("alert:", "schedule:", "readiness:")
                 .anyMatch(requester.name()::startsWith));
   }

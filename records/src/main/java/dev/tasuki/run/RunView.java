@@ -4,12 +4,14 @@ import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
+import dev.tasuki.record.Triage;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Everything that a person is shown of a run, in the order of importance.
@@ -29,6 +31,7 @@ import java.util.TreeMap;
  * @param outputs name → JSON value; empty until the body has reached its end
  * @param bundle the reviewed bundle that was in force at its start; absent where there was none
  * @param answers what people said at gates and in forms and what they ordered, in the order of time
+ * @param triage present for a diagnosis that the triage of an incident has started
  */
 public record RunView(
     String id,
@@ -58,7 +61,11 @@ public record RunView(
     List<Proposal> proposals,
     SortedMap<String, Object> outputs,
     Optional<String> bundle,
-    List<Answered> answers) {
+    List<Answered> answers,
+    Optional<Triage> triage) {
+  private static final int PARTS_OF_AN_ID = 3;
+  private static final Pattern RUN_ID = Pattern.compile("[^: ]+:[^: ]+:[^: ]{10}");
+
   public RunView {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     changes = List.copyOf(changes);
@@ -72,6 +79,68 @@ public record RunView(
     proposals = List.copyOf(proposals);
     answers = List.copyOf(answers);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+  }
+
+  /** One that no triage has started. */
+  public RunView(
+      String id,
+      String firstRunId,
+      String runbook,
+      String title,
+      String definitionDigest,
+      Target target,
+      Person requester,
+      Mode mode,
+      String reason,
+      SortedMap<String, Object> parameters,
+      Optional<AlertOrigin> alert,
+      Instant started,
+      Optional<Instant> ended,
+      RunState state,
+      String wrong,
+      List<Change> changes,
+      String now,
+      List<Question> questions,
+      List<Held> held,
+      List<StepView> steps,
+      List<String> notes,
+      List<Form> forms,
+      List<Lock> locks,
+      List<Evidence> evidence,
+      List<Proposal> proposals,
+      SortedMap<String, Object> outputs,
+      Optional<String> bundle,
+      List<Answered> answers) {
+    this(
+        id,
+        firstRunId,
+        runbook,
+        title,
+        definitionDigest,
+        target,
+        requester,
+        mode,
+        reason,
+        parameters,
+        alert,
+        started,
+        ended,
+        state,
+        wrong,
+        changes,
+        now,
+        questions,
+        held,
+        steps,
+        notes,
+        forms,
+        locks,
+        evidence,
+        proposals,
+        outputs,
+        bundle,
+        answers,
+        Optional.empty());
   }
 
   /** The same run with what is known of its running steps beyond what it remembers itself. */
@@ -127,7 +196,23 @@ public record RunView(
         proposals,
         outputs,
         bundle,
-        answers);
+        answers,
+        triage);
+  }
+
+  /** For a run that executes what this one has looked at. */
+  public SortedMap<String, Object> parametersForExecution() {
+    return triage.map(it -> it.forExecution(parameters)).orElse(parameters);
+  }
+
+  /**
+   * What a run that follows from this one is offered as its reason. Empty where the reason only
+   * names the run that started this one: of a child, and of a triage's diagnosis of older releases.
+   */
+  public String reasonForExecution() {
+    boolean namesRun =
+        id.split(":", -1).length > PARTS_OF_AN_ID || RUN_ID.matcher(reason).matches();
+    return alert.map(AlertOrigin::name).orElse(namesRun ? "" : reason);
   }
 
   /**

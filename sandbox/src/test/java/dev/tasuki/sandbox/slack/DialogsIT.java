@@ -2,11 +2,15 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.api.CommandRequest;
 import dev.tasuki.api.StartRequest;
 import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.blockkit.StartOffer;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Triage;
 import dev.tasuki.record.WayOn;
+import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.RunButtons;
 import java.io.IOException;
 import java.time.Instant;
@@ -222,6 +226,29 @@ class DialogsIT {
         .hasSize(2)
         .allMatch(start -> start.mode().orElseThrow().equals("execute"));
     assertThat(Set.copyOf(service.requestIds)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node-replace:prod-a:7f3ak29q5d, INC-2026-0001: Checkout fails, INC-2026-0001: Checkout fails",
+    "node-replace:prod-a:7f3ak29q5d, incident-initial-response:prod-a:nflax2zrlz, ''",
+    "own-triage:prod-a:7f3ak29q5d:look, run by own-triage:prod-a:7f3ak29q5d at look, ''"
+  })
+  void anExecutionGetsNeitherTheShortenedWaitOfADiagnosisNorARunIdAsItsReason(
+      String id, String reason, String offered) throws Exception {
+    ObjectNode view = Json.mapper().valueToTree(service.view);
+    view.put("id", id).put("mode", "diagnose").put("state", "done").put("reason", reason);
+    view.remove("alert");
+    view.putObject("parameters").put("node", "n1").put("patience", "PT5S");
+    view.putPOJO(
+        "triage", new Triage("incident-initial-response:prod-a:nflax2zrlz", List.of("PT5S")));
+    service.view = Json.read(Json.write(view), RunView.class);
+    fixture.announce(service.view, new TreeMap<>());
+    alice.click(fixture.slack.messages().getFirst(), RunButtons.EXECUTE);
+    fixture.slack.submit(SlackFixture.ALICE, "prod-a");
+    fixture.told(SlackFixture.ALICE, 1);
+    assertThat(service.starts.getFirst().parameters()).isEqualTo(Map.of("node", "n1"));
+    assertThat(service.starts.getFirst().reason().orElse("")).isEqualTo(offered);
   }
 
   @ParameterizedTest

@@ -899,6 +899,12 @@ components:
         proposals: { type: array, items: { type: object, additionalProperties: true } }
         outputs: { type: object, additionalProperties: true }
         bundle: { type: string }
+        triage:
+          type: object
+          description: Of a diagnosis that the triage of an incident has started.
+          properties:
+            run: { type: string }
+            shortened: { type: array, items: { type: string }, description: "Durations that hold only for this diagnosis. To execute it, leave out the parameters with these values." }
         answers: { type: array, items: { type: object, additionalProperties: true } }
     RunChange:
       type: object
@@ -1118,6 +1124,7 @@ components:
         ended: { type: string, format: date-time }
         state: { type: string, description: "That of a run, starting, or gone." }
         now: { type: string }
+        unattended: { type: boolean, description: "True for a diagnosis that a triage, an alert or a schedule has started." }
         waits: { type: array, items: { type: object } }
         changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
         answers: { type: array, items: { type: object } }

@@ -195,14 +195,14 @@ final class JoinedRuns {
   }
 
   /**
-   * The runs that are not over.
+   * The runs that have to end first.
    *
    * @param sender of a command; a run does not wait for itself, or for those that started it
    */
   Stream<IncidentView.Obstacle> obstacles(String sender) {
     String own = IncidentRecord.runOf(sender).orElse("") + ":";
     return memory.runs.stream()
-        .filter(run -> run.open() && !own.startsWith(run.id() + ":"))
+        .filter(run -> run.blocksClosing() && !own.startsWith(run.id() + ":"))
         .map(run -> new IncidentView.Obstacle(run.id(), IncidentView.Cause.RUN, run.id(), ""));
   }
 }

@@ -16,6 +16,7 @@ import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.record.Occasion;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -170,7 +171,8 @@ public final class RunViews {
         run.memory.proposals,
         StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
         start.bundle(),
-        List.of());
+        List.of(),
+        start.occasion().flatMap(Occasion::triage));
   }
 
   private String wrong(Open open) {

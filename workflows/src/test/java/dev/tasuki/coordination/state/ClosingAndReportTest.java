@@ -7,6 +7,7 @@ import static dev.tasuki.coordination.state.PlayedIncident.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.incident.IncidentCommand;
 import dev.tasuki.incident.IncidentCommand.Aware;
 import dev.tasuki.incident.IncidentCommand.Close;
@@ -30,6 +31,7 @@ import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.json.Json;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
@@ -129,6 +131,18 @@ final class ClosingAndReportTest {
     assertThatThrownBy(() -> night.say(TARO, new Settle("D1", "")))
         .hasMessageContaining("where it can be seen");
     night.say(TARO, new Settle("d1", "uncordoned by hand, OPS-7"));
+    night.say(TARO, new Close(""));
+    assertThat(night.view().phase()).isEqualTo(IncidentPhase.CLOSED);
+  }
+
+  @Test
+  void anAutomaticDiagnosisThatStillReadsDoesNotBlockClosing() {
+    resolve();
+    IncidentRun reading = run(RunState.RUNNING, List.of(), List.of());
+    night.hear(reading);
+    assertThat(night.view().obstacles()).hasSize(1);
+    ObjectNode automatic = Json.mapper().valueToTree(reading);
+    night.hear(Json.read(automatic.put("unattended", true).toString(), IncidentRun.class));
     night.say(TARO, new Close(""));
     assertThat(night.view().phase()).isEqualTo(IncidentPhase.CLOSED);
   }

@@ -11,7 +11,6 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunView;
@@ -112,9 +111,9 @@ record StartDialog(
                 new StartRequest(
                     view.runbook(),
                     Optional.of(view.target()).filter(Target::isPlace).map(Target::name),
-                    view.parameters(),
+                    view.parametersForExecution(),
                     Optional.of(Mode.EXECUTE.word()),
-                    Optional.of(view.alert().map(AlertOrigin::name).orElse(view.reason())),
+                    Optional.of(view.reasonForExecution()).filter(reason -> !reason.isEmpty()),
                     Optional.empty())),
             "slack-" + view.firstRunId()));
   }
