@@ -41,6 +41,27 @@ final class HealthyNodeIT {
   }
 
   @Test
+  void anAlertThatStillFiresAfterItsRunEndedOnThePremiseGetsAFurtherRun(Sandbox sandbox) {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String first = recovery.alert();
+    recovery.awaitQuestion(first);
+    sandbox.kubernetes().nodeReady(recovery.node(), true);
+    recovery.approve(first);
+    assertThat(recovery.awaitEnd(first).state()).isEqualTo(RunState.NO_ACTION);
+
+    sandbox.kubernetes().nodeReady(recovery.node(), false);
+    String second = recovery.alert();
+    assertThat(second).isNotEqualTo(first);
+    recovery.awaitQuestion(second);
+
+    sandbox.kubernetes().nodeReady(recovery.node(), true);
+    assertThat(sandbox.sendAlert(recovery.body("resolved")).status()).isEqualTo(202);
+    assertThat(recovery.awaitEnd(second).state()).isEqualTo(RunState.NO_ACTION);
+    assertThat(recovery.alert()).as("the next one has to wait").isEqualTo(second);
+    recovery.assertUntouched();
+  }
+
+  @Test
   void aResolvedAlertOfANodeThatIsStillIllChangesTheQuestion(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();

@@ -6,6 +6,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Breakers;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.ResolvedAlerts;
+import dev.tasuki.starter.run.RunEndings;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -41,7 +42,7 @@ final class AlertBeans {
     return new Alerts(
         new WantedRuns(configuration, runbooks),
         runs,
-        new ExistingRuns(runs, memories, clock),
+        new ExistingRuns(runs, new RunEndings(temporal, clock), memories, clock),
         new ResolvedAlerts(temporal, clock),
         breakers);
   }

@@ -5,6 +5,7 @@ import dev.tasuki.api.StartAnswer;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.alert.ExistingRuns.Choice;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.Breakers;
 import dev.tasuki.starter.run.ResolvedAlerts;
@@ -114,17 +115,14 @@ final class Alerts {
 
   private void start(Integration integration, List<WantedRun> all, AlertOutcomes outcomes) {
     // One that had its run is joined, whatever else is held back.
-    Iterator<Optional<String>> found =
-        all.stream()
-            .gather(Gatherers.mapConcurrent(LOOKUPS_AT_ONCE, existing::of))
-            .toList()
-            .iterator();
     List<WantedRun> fresh = new ArrayList<>();
-    all.forEach(
-        wanted ->
-            found
-                .next()
-                .ifPresentOrElse(run -> outcomes.run(wanted, run, true), () -> fresh.add(wanted)));
+    for (Choice choice :
+        all.stream().gather(Gatherers.mapConcurrent(LOOKUPS_AT_ONCE, existing::of)).toList()) {
+      switch (choice) {
+        case Choice.Join join -> outcomes.run(join.wanted(), join.run(), true);
+        case Choice.Start start -> fresh.add(start.wanted());
+      }
+    }
     Iterator<CompletableFuture<Optional<Breaker>>> ruled;
     synchronized (rulings) {
       ruled =
@@ -169,7 +167,10 @@ final class Alerts {
   private void resolve(Integration integration, Alert alert, AlertOutcomes outcomes) {
     Set<String> ids = new TreeSet<>();
     for (boolean otherwise : List.of(false, true)) {
-      wantedRuns.of(integration, alert, otherwise).wanted().forEach(run -> ids.addAll(run.ids()));
+      wantedRuns
+          .of(integration, alert, otherwise)
+          .wanted()
+          .forEach(run -> ids.addAll(existing.mayBeOpen(run)));
     }
     if (!alert.repeats()) {
       ids.addAll(

@@ -3,11 +3,14 @@ package dev.tasuki.starter.alert;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.starter.run.RunEndings;
+import dev.tasuki.starter.run.RunEndings.Ending;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.source.Alert;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
+import java.time.Instant;
+import java.util.List;
 
 /** Finds the run that an episode of an alert has had, even one that Temporal has forgotten. */
 final class ExistingRuns {
@@ -17,12 +20,11 @@ final class ExistingRuns {
   private static final int REMEMBERED = 20_000;
 
   private final Runs runs;
+  private final RunEndings endings;
   private final Memories memories;
   private final Clock clock;
 
-  /**
-   * Id that an alert wants → the run that it joins. A run that existed never stops having done so.
-   */
+  /** Id that an alert wants → the run that it joins. */
   private final Cache<String, String> found =
       CacheBuilder.newBuilder()
           .maximumSize(REMEMBERED)
@@ -36,27 +38,79 @@ final class ExistingRuns {
           .expireAfterWrite(Duration.ofMinutes(2))
           .build();
 
-  ExistingRuns(Runs runs, Memories memories, Clock clock) {
+  ExistingRuns(Runs runs, RunEndings endings, Memories memories, Clock clock) {
+    this.endings = endings;
     this.runs = runs;
     this.memories = memories;
     this.clock = clock;
   }
 
-  Optional<String> of(WantedRun wanted) {
+  /** What becomes of a run that an alert wants. */
+  sealed interface Choice {
+    record Join(WantedRun wanted, String run) implements Choice {}
+
+    record Start(WantedRun wanted) implements Choice {}
+  }
+
+  /**
+   * The latest run of an episode.
+   *
+   * @param further how many runs came after the first
+   */
+  private record Latest(String id, int further, Ending ending) {}
+
+  Choice of(WantedRun wanted) {
     String id = wanted.ids().getFirst();
-    Optional<String> known = Optional.ofNullable(found.getIfPresent(id));
-    if (known.isPresent() || (wanted.ids().size() == 1 && heldBack.getIfPresent(id) != null)) {
-      return known;
+    String known = found.getIfPresent(id);
+    if (known != null) {
+      return new Choice.Join(wanted, known);
     }
-    Optional<String> run =
-        had(id, wanted.alert())
-            ? Optional.of(id)
-            : wanted.ids().stream()
-                .skip(1)
-                .filter(other -> runs.presence(other) != Runs.Presence.NONE)
-                .findFirst();
-    run.ifPresent(one -> found.put(id, one));
-    return run;
+    Choice choice =
+        wanted.ids().size() == 1 && heldBack.getIfPresent(id) != null
+            ? new Choice.Start(wanted)
+            : choose(wanted, id);
+    if (choice instanceof Choice.Join join) {
+      found.put(id, join.run());
+    }
+    return choice;
+  }
+
+  private Choice choose(WantedRun wanted, String id) {
+    if (!had(id, wanted.alert())) {
+      return wanted.ids().stream()
+          .skip(1)
+          .filter(other -> runs.presence(other) != Runs.Presence.NONE)
+          .findFirst()
+          .<Choice>map(other -> new Choice.Join(wanted, other))
+          .orElseGet(() -> new Choice.Start(wanted));
+    }
+    if (!wanted.mayHaveFurtherRuns()) {
+      return new Choice.Join(wanted, id);
+    }
+    Latest latest = latest(wanted);
+    return latest.ending() instanceof Ending.NoAction(Instant ended)
+            && FurtherRuns.due(wanted.alert(), latest.further(), ended, clock.instant())
+        ? new Choice.Start(wanted.further(latest.further() + 1))
+        : new Choice.Join(wanted, latest.id());
+  }
+
+  /** The ids of the runs that may be open for an episode. */
+  List<String> mayBeOpen(WantedRun wanted) {
+    return wanted.mayHaveFurtherRuns() ? List.of(latest(wanted).id()) : wanted.ids();
+  }
+
+  private Latest latest(WantedRun wanted) {
+    String id = wanted.ids().getFirst();
+    for (int further = 0; ; further++) {
+      Ending ending = endings.of(id);
+      String next = wanted.further(further + 1).start().id();
+      if (ending instanceof Ending.Other
+          || further == FurtherRuns.MOST
+          || !had(next, wanted.alert())) {
+        return new Latest(id, further, ending);
+      }
+      id = next;
+    }
   }
 
   private boolean had(String id, Alert alert) {

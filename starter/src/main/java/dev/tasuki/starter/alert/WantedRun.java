@@ -5,6 +5,7 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.StormShare;
@@ -40,6 +41,17 @@ record WantedRun(
 
   String runbook() {
     return start.runbook().definition().id();
+  }
+
+  /** A diagnosis reads no premise, and the events of a window get a run in the next one anyway. */
+  boolean mayHaveFurtherRuns() {
+    return start.mode() == Mode.EXECUTE && ids.size() == 1;
+  }
+
+  /** One of the {@link FurtherRuns} of the same alert, from 1. */
+  WantedRun further(int number) {
+    RunStart next = start.further(number);
+    return new WantedRun(next, proposed, command, ignored, alert, List.of(next.id()), limited);
   }
 
   /** As the breakers look at it. */

@@ -9,6 +9,7 @@ import dev.tasuki.record.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A start that has been allowed.
@@ -38,6 +39,13 @@ public record RunStart(
     return occasion.flatMap(Occasion::restrictedTo).isPresent()
         ? RunIds.restricted(runbook.definition().id(), target.name(), cause)
         : RunIds.of(runbook.definition().id(), target.name(), cause);
+  }
+
+  /** The same as a run of its own, beside the one of its cause. */
+  public RunStart further(int number) {
+    List<String> other = Stream.concat(cause.stream(), Stream.of("further " + number)).toList();
+    return new RunStart(
+        runbook, target, parameters, requester, mode, reason, alert, other, severity, occasion);
   }
 
   RunStart on(Optional<Occasion> other) {

@@ -1,0 +1,39 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.run.RunState;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Says, without a worker, whether a run has ended with nothing to do. */
+public record RunEndings(TemporalRuns temporal, Clock clock) {
+  /** What Temporal knows of a run's end. */
+  public sealed interface Ending {
+    /** There was no such run, or Temporal has forgotten it. */
+    record Unknown() implements Ending {}
+
+    record NoAction(Instant at) implements Ending {}
+
+    /** It is open, or has ended in another way. */
+    record Other() implements Ending {}
+  }
+
+  /** Throws {@code TEMPORAL_UNREACHABLE}. */
+  public Ending of(String id) {
+    try {
+      ListedRun run = new ListedRun(temporal.describe(id));
+      // Its workflow stays open until the last messages are delivered.
+      return run.state().equals(RunState.NO_ACTION.word())
+          ? new Ending.NoAction(
+              Objects.requireNonNullElseGet(run.run().getCloseTime(), clock::instant))
+          : new Ending.Other();
+    } catch (RunbookException e) {
+      if (e.error() == RunbookError.RUN_UNKNOWN) {
+        return new Ending.Unknown();
+      }
+      throw e;
+    }
+  }
+}
