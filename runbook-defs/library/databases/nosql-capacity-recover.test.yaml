@@ -23,7 +23,7 @@ cases:
     answers:
       enlarged: { replicationGroups: [ { status: available, cacheNodeType: cache.r7g.xlarge } ] }
       alarm-fires/alarms: {}
-      ok: {}
+      ok: { metricAlarms: [ { stateValue: OK } ] }
     people: [ { at: cache/enlarge, by: hanako, approve: true }, { at: cache/enlarge, by: taro, approve: true } ]
     expect: { outcome: done, ran: [cache/enlarge], inputs: { cache/enlarge: { params: { cacheNodeType: cache.r7g.xlarge } } } }
   - name: diagnose says how full the cache is

@@ -15,7 +15,7 @@ cases:
     expect: { outcome: done, ran: [], message: has 4 of 100 GiB free }
   - name: a full domain gets more disk
     params: { alarm: full }
-    answers: { alarm-fires/alarms: {}, ok: {} }
+    answers: { alarm-fires/alarms: {}, ok: { metricAlarms: [ { stateValue: OK } ] } }
     people: [ { at: domain/grow, by: hanako, approve: true }, { at: domain/grow, by: taro, approve: true } ]
     expect: { outcome: done, ran: [domain/grow], inputs: { domain/grow: { params: { ebsOptions: { volumeSize: 150 } } } } }
   - name: a domain with room is left to people

@@ -10,7 +10,7 @@ steps:
     action: aws.call
     with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
             params: { alarmNames: ["${params.alarm}"] } }
-    keep: { firing: 'result.metricAlarms.exists(a, a.stateValue == "ALARM")' }
+    keep: { firing: 'result.metricAlarms.all(a, a.stateValue == "ALARM")' }    # one that is not listed may fire in another region
     until: "!result.firing"
     every: 1m
     within: 30m

@@ -7,7 +7,7 @@ steps:
     when: params.alertName != ""
     action: alert.state
     with: { matchers: { alertname: "${params.alertName}" } }
-    keep: { firing: result.firing }
+    keep: { firing: result.firing || result.unconfirmed }    # it may fire in another system
     timeout: 30s
     on-failure: continue                  # in doubt people are called
   - id: fires

@@ -10,10 +10,12 @@ import dev.tasuki.outbound.SystemRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.AlertOrigin;
+import dev.tasuki.trigger.AlertSeverity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The alerts and silences of one Alertmanager, by its API v2. */
 record AlertmanagerApi(MonitoringApis apis, SystemClient client) {
@@ -21,16 +23,22 @@ record AlertmanagerApi(MonitoringApis apis, SystemClient client) {
     return apis.request(client, method, "/api/v2" + path, values);
   }
 
-  /** Those that fire, silenced ones too; oldest first. */
+  /** Those that fire, silenced ones too; oldest first. A critical one is so in any spelling. */
   List<SystemAnswer> alerts(Map<String, String> matchers) {
+    Map<String, String> exact = new TreeMap<>(matchers);
+    boolean critical = exact.remove("severity", AlertSeverity.CRITICAL.word());
     SystemRequest request = request("GET", "/alerts");
-    MetricLabels.matchers(matchers).forEach(matcher -> request.query("filter", matcher));
+    MetricLabels.matchers(exact).forEach(matcher -> request.query("filter", matcher));
     return request.read().list("").stream()
+        .filter(
+            alert ->
+                !critical
+                    || AlertSeverity.ofLabels(alert.texts("/labels")) == AlertSeverity.CRITICAL)
         .sorted(Comparator.comparing(alert -> alert.instant("/startsAt")))
         .toList();
   }
 
-  /** Empty if it does not fire any more. */
+  /** Empty if this Alertmanager does not list it. */
   Optional<SystemAnswer> alert(AlertOrigin origin) {
     // Any other name may have been shortened or cleaned on its way into the run.
     boolean exact = origin.name().matches("[-\\w:.]{1,150}");
@@ -44,6 +52,17 @@ record AlertmanagerApi(MonitoringApis apis, SystemClient client) {
 
   static boolean silenced(SystemAnswer alert) {
     return alert.text("/status/state").equals("suppressed");
+  }
+
+  /** Whether this run has silenced alerts of that name here. */
+  boolean silencedBy(ActionCall call, AlertOrigin origin) {
+    return request("GET", "/silences").read().list("").stream()
+        .filter(silence -> silence.text("/comment").contains("(" + call.run().workflowId() + ")"))
+        .flatMap(silence -> silence.list("/matchers").stream())
+        .anyMatch(
+            matcher ->
+                matcher.text("/name").equals("alertname")
+                    && matcher.text("/value").equals(origin.name()));
   }
 
   /** The silences of this run and key, also those that have ended. */

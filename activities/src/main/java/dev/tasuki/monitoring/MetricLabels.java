@@ -1,7 +1,6 @@
 package dev.tasuki.monitoring;
 
 import dev.tasuki.outbound.OutsideText;
-import dev.tasuki.record.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,11 +26,6 @@ final class MetricLabels {
 
   private static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
-  }
-
-  /** The label {@code cluster}, where the target is one. */
-  static Map<String, String> of(Target target) {
-    return target.kind().equals("cluster") ? Map.of("cluster", target.name()) : Map.of();
   }
 
   static Map<String, String> bounded(Map<String, String> labels) {

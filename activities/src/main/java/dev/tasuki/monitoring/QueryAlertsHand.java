@@ -6,17 +6,17 @@ import dev.tasuki.catalogue.alert.QueryAlerts.Alert;
 import dev.tasuki.catalogue.alert.QueryAlerts.Input;
 import dev.tasuki.catalogue.alert.QueryAlerts.Output;
 import dev.tasuki.outbound.SystemAnswer;
+import dev.tasuki.record.Target;
 import java.util.List;
-import java.util.Map;
 
 /** Reads the alerts that fire. */
 public record QueryAlertsHand(MonitoringApis apis) implements ReadingHand<Input, Output> {
   @Override
   public Output read(Input input, Attempt attempt) {
-    Map<String, String> matchers =
-        input.matchers().isEmpty() ? MetricLabels.of(attempt.call().target()) : input.matchers();
     List<Alert> all =
-        apis.alertmanager(input.system(), attempt).alerts(matchers).stream()
+        apis.alertmanager(input.system(), attempt).alerts(input.matchers()).stream()
+            .filter(
+                alert -> !input.matchers().isEmpty() || mayBeAbout(attempt.call().target(), alert))
             .map(QueryAlertsHand::alert)
             .filter(alert -> input.silenced() || !alert.silenced())
             .toList();
@@ -24,6 +24,13 @@ public record QueryAlertsHand(MonitoringApis apis) implements ReadingHand<Input,
         all.stream().limit(100).toList(),
         all.size(),
         all.stream().map(Alert::name).distinct().sorted().limit(200).toList());
+  }
+
+  /** Prometheus may know a cluster by its EKS name or ARN, or give no name at all. */
+  private static boolean mayBeAbout(Target target, SystemAnswer alert) {
+    String cluster = alert.line("/labels/cluster", 512).replaceFirst("^arn:.*:cluster/", "");
+    return !target.kind().equals("cluster")
+        || List.of("", target.name(), target.eks().orElse("")).contains(cluster);
   }
 
   private static Alert alert(SystemAnswer alert) {

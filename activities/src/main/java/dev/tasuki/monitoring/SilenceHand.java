@@ -32,7 +32,7 @@ public record SilenceHand(MonitoringApis apis) implements PreparingHand<Input, O
     if (matchers.isEmpty()) {
       return Prepared.nothing(
           facts,
-          List.of("silences nothing: the run's alert does not fire any more"),
+          List.of("silences nothing: Alertmanager does not list the run's alert"),
           new Output(false, "", Instant.EPOCH),
           false);
     }
@@ -78,7 +78,7 @@ public record SilenceHand(MonitoringApis apis) implements PreparingHand<Input, O
         .orElse(new ProbeAnswer.DidNotHappen("no silence has this step's token"));
   }
 
-  /** Empty if the run's alert is over: only Alertmanager knew its labels. */
+  /** Empty if Alertmanager does not list the run's alert: the run does not know its labels. */
   private static Map<String, String> usualMatchers(
       AlertmanagerApi api, Optional<SystemAnswer> there, Attempt attempt) {
     Optional<AlertOrigin> origin = attempt.proven().alert();

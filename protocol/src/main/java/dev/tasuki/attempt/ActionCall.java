@@ -7,6 +7,7 @@ import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.Target;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
  * @param turnedAway how many calls of the step a hand has refused without that counting as an
  *     attempt; absent for none
  * @param next reads that the worker may do after this one, in their order
+ * @param alertResolved when the sender of the run's alert said that it is resolved
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -56,7 +58,8 @@ public record ActionCall(
     List<Signed<CommandRecord>> changes,
     Optional<Signed<CommandRecord>> pass,
     Optional<Integer> turnedAway,
-    List<NextRead> next) {
+    List<NextRead> next,
+    Optional<Instant> alertResolved) {
   /** A reset takes with it how many groups there were. */
   public static final int ANY_GROUP = 0;
 
@@ -102,7 +105,8 @@ public record ActionCall(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**
@@ -147,6 +151,30 @@ public record ActionCall(
     return with(keeping, changes, pass, turnedAway, reads);
   }
 
+  /** The same in a run that has heard when its alert was resolved. */
+  public ActionCall alertResolvedAt(Optional<Instant> at) {
+    return new ActionCall(
+        input,
+        target,
+        run,
+        mode,
+        step,
+        group,
+        attempt,
+        approvedFacts,
+        hint,
+        approval,
+        risk,
+        lineage,
+        cleared,
+        keeping,
+        changes,
+        pass,
+        turnedAway,
+        next,
+        at);
+  }
+
   /** The call of one of the next reads: its first attempt, under no approval. */
   public ActionCall of(NextRead read) {
     return new ActionCall(
@@ -163,7 +191,8 @@ public record ActionCall(
             Optional.empty(),
             lineage,
             cleared)
-        .keeping(read.keeping());
+        .keeping(read.keeping())
+        .alertResolvedAt(alertResolved);
   }
 
   private ActionCall with(
@@ -190,6 +219,7 @@ public record ActionCall(
         orders,
         by,
         refusals,
-        reads);
+        reads,
+        alertResolved);
   }
 }

@@ -9,6 +9,7 @@ import static dev.tasuki.interpreter.SampleSteps.onPremise;
 import static dev.tasuki.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.interpreter.protocol.RunOrder;
@@ -19,6 +20,7 @@ import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -150,6 +152,23 @@ final class PremiseTest {
     still(world, 1).go().pass(Duration.ofMinutes(31));
     assertThat(world.view().state()).isEqualTo(RunState.HELD);
     world.says("look", "ok", false).alertResolved().hasRan().ended(RunState.NO_ACTION);
+  }
+
+  @Test
+  void thePremiseIsToldThatTheSenderHasResolvedTheAlert() {
+    World world = still(World.alerted(REPLACE), 2).go().askedAt("act", 1);
+    int before = world.made.size();
+    world.alertResolved();
+    assertThat(resolvedIn(world.made.subList(0, before))).containsOnly(false);
+    assertThat(resolvedIn(world.made.subList(before, world.made.size()))).containsOnly(true);
+  }
+
+  private static List<Boolean> resolvedIn(List<RunOrder.Call> calls) {
+    return calls.stream()
+        .map(RunOrder.Call::input)
+        .filter(ActionCall.class::isInstance)
+        .map(call -> ((ActionCall) call).alertResolved().isPresent())
+        .toList();
   }
 
   @Test

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * {@code alert.state}: reads alerts where they come from. An alert that its source no longer knows
- * does not fire.
+ * {@code alert.state}: the alert that started the run fires until its sender says that it is
+ * resolved, since the sender need not be the Alertmanager that is asked.
  */
 public final class AlertState {
   public static final ActionContract<Input, Output> CONTRACT =
@@ -44,11 +44,20 @@ public final class AlertState {
   }
 
   public record Output(
-      @Describe(value = "One of them fires.", example = "false") boolean firing,
+      @Describe(
+              value =
+                  "One of them fires. The alert that started the run, meant by its `alertname` alone or without matchers, fires until its sender says that it is resolved, even if Alertmanager does not list it.",
+              example = "false")
+          boolean firing,
       @Describe(value = "How many of them fire.", example = "0") long count,
       @Describe(
               value = "Since when the oldest fires; the epoch if none does.",
               example = "2026-11-22T08:00:00Z")
           Instant since,
-      @Describe(value = "All that fire are silenced.", example = "false") boolean silenced) {}
+      @Describe(value = "All that fire are silenced.", example = "false") boolean silenced,
+      @Describe(
+              value =
+                  "None is listed, but no sender has said that it is resolved: it may fire in another system.",
+              example = "false")
+          boolean unconfirmed) {}
 }

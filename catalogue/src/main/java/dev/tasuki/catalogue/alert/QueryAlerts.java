@@ -25,7 +25,7 @@ public final class QueryAlerts {
   public record Input(
       @Describe(
               value =
-                  "Labels that an alert must have, each with its value; left out: `cluster` with the target's name, or all in a run without a cluster.",
+                  "Labels that an alert must have, each with its value; `severity: critical` also finds `Critical`, `P1` and the like. Left out: those whose `cluster` is the target's name, EKS name or ARN, or is absent; all in a run without a cluster.",
               example = "{ severity: critical }")
           @Preset("{}")
           @Bounds(max = "20")

@@ -18,7 +18,7 @@ aws:
       when: { MetricDataQueries: [{ MetricStat: { Metric: { Namespace: AWS/DynamoDB } } }] }
       answer: { MetricDataResults: [{ StatusCode: Complete }] }
     - { operation: "application-autoscaling:DescribeScalableTargets", answer: {} }
-    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [orders-$ROUND-throttles] }, answer: {} }
+    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [orders-$ROUND-throttles] }, answer: { MetricAlarms: [{ StateValue: INSUFFICIENT_DATA }] } }
 watch:
   orders: { operation: "dynamodb:DescribeTable", with: { TableName: orders-$ROUND } }
 alert:

@@ -13,7 +13,7 @@ aws:
     - operation: cloudwatch:GetMetricData
       when: { MetricDataQueries: [{ MetricStat: { Metric: { Namespace: AWS/ES } } }] }
       answer: { MetricDataResults: [{ StatusCode: Complete, Timestamps: ["${now}"], Values: [4096] }] }
-    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [vectors-$ROUND-full] }, answer: {} }
+    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [vectors-$ROUND-full] }, answer: { MetricAlarms: [{ StateValue: INSUFFICIENT_DATA }] } }
 watch:
   domain: { resource: domains/vectors }
 alert:

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -126,7 +127,9 @@ final class AlertHandsIT {
   void theRunsOwnAlertIsKnownAmongAThousand(boolean real) {
     fire(real, "Storm", IntStream.range(0, 1_000).mapToObj(i -> "n" + i));
     assertThatThrownBy(() -> state(Map.of())).hasMessageContaining("no alert started this run");
-    startedBy("one that is over");
+    startedBy("of another sender");
+    assertThat(state(Map.of()).firing()).isTrue();
+    on.attempt.resolved = Optional.of(Instant.EPOCH);
     assertThat(state(Map.of()).firing()).isFalse();
     assertThat(on.act(Silence.CONTRACT, silence(1, Map.of())).changed()).isFalse();
 
@@ -144,6 +147,60 @@ final class AlertHandsIT {
     assertThat(loud.alerts())
         .hasSize(100)
         .allMatch(alert -> alert.summary().equals("x".repeat(511) + "…"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAlertThatIsNotListedFiresUntilItsSenderSaysThatItIsResolved(boolean real) {
+    fire(real, "Unrelated", Stream.of("n1"));
+    Map<String, String> named = Map.of("alertname", "OfGrafana");
+    assertThat(state(named)).extracting("firing", "unconfirmed").containsExactly(false, true);
+
+    on.attempt.alert =
+        Optional.of(new AlertOrigin("grafana", "1/a1", "OfGrafana", "", "", Instant.EPOCH));
+    assertThat(state(named).firing()).isTrue();
+    assertThat(state(Map.of("alertname", "Another")).firing()).isFalse();
+
+    on.attempt.resolved = Optional.of(Instant.EPOCH);
+    assertThat(state(named)).extracting("firing", "unconfirmed").containsExactly(false, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAlertThatTheRunHasSilencedIsOverOnceItIsNotListed(boolean real) {
+    fire(real, "Unrelated", Stream.of("n1"));
+    on.attempt.alert = Optional.of(new AlertOrigin("main", "a1", "Muted", "", "", Instant.EPOCH));
+    on.act(Silence.CONTRACT, silence(1, Map.of("alertname", "Muted")));
+    assertThat(state(Map.of()).firing()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void alertsAreFoundHoweverTheirSeverityAndClusterAreWritten(boolean real) {
+    fire(real, "Unrelated", Stream.of("n1"));
+    request("POST", "/api/v2/alerts")
+        .json(
+            Stream.of(
+                    Map.of("alertname", "ByName", "severity", "Critical", "cluster", "prod-a"),
+                    Map.of(
+                        "alertname",
+                        "ByArn",
+                        "severity",
+                        "warning",
+                        "cluster",
+                        "arn:aws:eks:eu-west-1:123456789012:cluster/prod-a"),
+                    Map.of("alertname", "Nowhere", "severity", "P1"),
+                    Map.of("alertname", "Elsewhere", "severity", "critical", "cluster", "prod-b"))
+                .map(labels -> Map.of("labels", labels))
+                .toList())
+        .change(on.attempt);
+    assertThat(names(Map.of("severity", "critical")))
+        .containsExactly("ByName", "Elsewhere", "Nowhere");
+    assertThat(names(Map.of())).contains("ByName", "ByArn", "Nowhere").doesNotContain("Elsewhere");
+  }
+
+  private List<String> names(Map<String, String> matchers) {
+    return on.act(QueryAlerts.CONTRACT, new QueryAlerts.Input(matchers, false, "")).names();
   }
 
   private void startedBy(String fingerprint) {

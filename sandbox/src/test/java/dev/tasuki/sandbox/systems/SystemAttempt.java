@@ -23,6 +23,7 @@ final class SystemAttempt implements Attempt {
   String step = "step";
   int group = 1;
   Optional<AlertOrigin> alert = Optional.empty();
+  Optional<Instant> resolved = Optional.empty();
   Optional<SortedMap<String, Object>> approved = Optional.empty();
   SortedMap<String, Object> input = new TreeMap<>();
   private final Instant since = Instant.now();
@@ -31,19 +32,20 @@ final class SystemAttempt implements Attempt {
   @Override
   public ActionCall call() {
     return new ActionCall(
-        input,
-        new Target("prod-a", "cluster", "", "", "test", ""),
-        new RunReference("care:prod-a:1", run, "care"),
-        Mode.EXECUTE,
-        step,
-        group,
-        1,
-        approved,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        new Lineage(Optional.empty(), since),
-        List.of());
+            input,
+            new Target("prod-a", "cluster", "", "", "test", ""),
+            new RunReference("care:prod-a:1", run, "care"),
+            Mode.EXECUTE,
+            step,
+            group,
+            1,
+            approved,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            new Lineage(Optional.empty(), since),
+            List.of())
+        .alertResolvedAt(resolved);
   }
 
   @Override

@@ -67,6 +67,7 @@ public final class HandCalls {
             node.action().risk(),
             run.lineage,
             cleared(node, step))
+        .alertResolvedAt(run.memory.alertResolved)
         .after(step.turnedAway)
         .passing(step.pass)
         .changedBy(changes(node, step));
