@@ -10,10 +10,11 @@ symptoms.2: 顧客からエラーの連絡
 symptoms.3: ランブックのない重大アラート
 parameters.summary: 何が起きているか（1 行）
 parameters.service: 疑わしいサービス（カタログ上の名前）
-parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier で判断し、tier もなければ most とみなす
+parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier か alertSeverity で判断し、どちらも使えなければ most とみなす
 parameters.security: 攻撃の兆候がある（CSIRT も呼び出す）
 parameters.category: 点検する領域
 parameters.alertName: アラート名。人からの連絡なら空
+parameters.alertSeverity: アラートの重大度。影響範囲が不明で、サービスがカタログにない場合に使う
 parameters.detected: 検知日時
 probes.title: 簡易点検
 around.title: 周辺の状況

@@ -19,6 +19,35 @@ cases:
       annotations: { summary: Checkout fails, tasuki_impact: some } }
     expect: { starts: { target: prod-a, start: execute, params: { summary: Checkout fails, impact: some, alertName: ShopErrors } } }
 
+  - name: a critical alert needs no service, however its severity is written
+    alert: { name: CheckoutDown, cluster: prod-a, labels: { severity: P1 }, annotations: { tasuki_impact: Most } }
+    expect: { starts: { target: prod-a, start: execute, params: { summary: CheckoutDown, impact: most, alertSeverity: critical } } }
+
+  - name: a critical alarm of CloudWatch starts it under its name
+    alert: { source: cloudwatch, name: checkout-5xx-critical, severity: critical, account: "123456789012", annotations: { summary: Threshold Crossed } }
+    expect: { starts: { target: "123456789012", params: { summary: checkout-5xx-critical, security: false } } }
+
+  - name: a critical event of Falco calls the CSIRT too
+    alert: { source: falco, name: Fileless execution via memfd_create, severity: critical, cluster: prod-a }
+    expect: { starts: { params: { security: true } } }
+
+  - name: a rule of Grafana without data is not taken for the failure that it watches for
+    alert: { source: grafana, name: DatasourceNoData, cluster: prod-a, labels: { rulename: CheckoutErrors, service: shop, severity: critical },
+      annotations: { summary: Checkout fails for most users, tasuki_impact: most } }
+    expect: { starts: { params: { summary: "DatasourceNoData: CheckoutErrors", service: monitoring, impact: unknown, alertSeverity: high } } }
+
+  - name: nor is a monitor of Datadog without data
+    alert: { source: datadog, name: Many errors, severity: critical, cluster: prod-a, labels: { transition: No Data } }
+    expect: { starts: { params: { summary: "No Data: Many errors", alertSeverity: high } } }
+
+  - name: the warning threshold of a critical monitor of Datadog wakes nobody
+    alert: { source: datadog, name: Many errors, severity: critical, cluster: prod-a, labels: { transition: Warn } }
+    expect: { starts: false }
+
+  - name: a critical vulnerability wakes nobody
+    alert: { source: eventbridge, name: Inspector2 Finding, severity: critical, account: "123456789012", labels: { source: aws.inspector2 } }
+    expect: { starts: false }
+
   - name: a warning wakes nobody
     alert: { name: ShopSlow, severity: medium, cluster: prod-a, labels: { service: shop, severity: warning } }
     expect: { starts: false }
@@ -65,6 +94,34 @@ cases:
       inputs:
         open: { impact: none, atLeast: SEV2 }
         diagnose: { candidates: [node-replace patience=5s node=n1, db-failover, release-rollback] }
+
+  - name: an exporter that the catalogue does not know has the severity of its alert
+    params: { service: kube-prometheus-stack-prometheus-node-exporter, alertName: NodeFilesystemSpaceFillingUp }
+    answers: { incident-alert-fires/source: { firing: true }, service: { found: false } }
+    expect: { outcome: done, inputs: { open: { impact: none, atLeast: SEV2, why: "impact: unknown, alert: critical" } } }
+
+  - name: a rule without data is SEV3
+    params: { service: monitoring, alertName: DatasourceError, alertSeverity: high }
+    answers: { incident-alert-fires/source: { firing: true }, service: { found: false } }
+    expect: { outcome: done, inputs: { open: { impact: none, atLeast: SEV3 } } }
+
+  - name: an alert that says that most users are hit is SEV1 without a service
+    params: { service: "", alertName: CheckoutDown, impact: most }
+    answers: { incident-alert-fires/source: { firing: true } }
+    expect: { outcome: done, inputs: { open: { impact: most, service: prod-a } } }
+
+  - name: a tier is read however it is written
+    answers: { service: { found: true, tier: Tier 1 } }
+    expect: { outcome: done, inputs: { open: { impact: most, atLeast: SEV2 } } }
+
+  - name: a tier that cannot be read is unknown, and not a low one
+    answers: { service: { found: true, tier: gold } }
+    expect: { outcome: done, inputs: { open: { impact: unknown } } }
+
+  - name: an alert that Alertmanager does not list may fire elsewhere
+    params: { alertName: ShopErrors }
+    answers: { incident-alert-fires/source: { firing: false, unconfirmed: true } }
+    expect: { outcome: done, states: { open: done } }
 
   - name: an alert that is over wakes nobody
     params: { alertName: ShopErrors }

@@ -16,22 +16,26 @@ parameters:
   summary: { type: string, max: 200, description: "What is wrong, in one line" }
   service: { type: string, default: "", max: 100, description: "The service that is suspected, as the catalogue names it" }
   impact: { type: string, default: unknown, choices: [none, some, most, unknown],
-            description: "How many users are hit. If unknown the service's tier decides, and without one it counts as most" }
+            description: "How many users are hit. If unknown the service's tier decides, or alertSeverity; otherwise it counts as most" }
   security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is called too" }
   category: { type: string, default: all, description: What to probe, choices: [all, cluster, node, pod, network, storage, database,
               ci-cd, audit-trail, security, service-mesh, external-services, batch, cost-and-quota, versions] }
   alertName: { type: string, default: "", max: 253, description: Name of the alert; empty for a report by a person }
+  alertSeverity: { type: string, default: critical, choices: [critical, high, medium, low, info],
+                   description: "Decides for an alert whose impact is unknown and whose service is not in the catalogue" }
   detected: { type: timestamp, optional: true, description: When it was noticed }
 triggers:
-  - source: alertmanager
-    when: alert.severity == "critical" && alert.labels.service != "" && alert.cluster != ""
+  - source: any
+    when: alert.severity == "critical" && alert.meaning != "advisory"
     otherwise: true
-    target: ${alert.cluster}
-    with:
-      summary: '${alert.annotations.?summary.orValue(alert.name).size() <= 200 ? alert.annotations.?summary.orValue(alert.name) : alert.name}'
-      service: ${alert.labels.service}
-      impact: ${alert.?annotations.?tasuki_impact}
-      alertName: ${alert.name}
+    target: '${alert.cluster != "" ? alert.cluster : alert.account}'
+    with:                                 # a rule without data says nothing of its service and users
+      summary: ${alert.title}
+      service: '${alert.meaning == "no-data" ? "monitoring" : alert.labels.service}'
+      impact: '${alert.meaning == "no-data" ? "unknown" : alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).value().lowerAscii()}'
+      security: ${alert.meaning == "threat"}
+      alertName: '${alert.name != "" ? alert.name : alert.source}'
+      alertSeverity: '${alert.meaning == "no-data" ? "high" : alert.severity}'
       detected: ${alert.startsAt}
     start: execute                        # wakes people only if the integration and the policy allow it
 
@@ -56,7 +60,8 @@ preflight:
 
 decide:
   - set:
-      tier: steps.service.tier.orValue("").replace("tier-", "")
+      tier: tier(steps.service.tier.orValue(""))
+      byAlert: params.alertName != "" && params.impact == "unknown" && !steps.service.found.orValue(false)
       hit: 'steps.service.usedBy.orValue([]) + steps.service.partners.orValue([]) + [steps.service.users.orValue("")].filter(u, u != "")'
       found: steps.probes.findings + steps.around.awsIssues.map(i, "AWS " + i)
       candidates: steps.probes.candidates + steps.service.runbooks.orValue([]) + steps.fitting.ids.orValue([])
@@ -82,10 +87,11 @@ act:
     action: incident.open
     with:
       title: ${params.summary}
-      service: ${params.service}
-      impact: ${vars.impact}
-      atLeast: '${vars.major ? "SEV2" : "SEV4"}'
-      why: 'impact: ${vars.impact}${vars.tier == "" ? "" : ", tier: " + vars.tier}'
+      # An incident without a service would take in the later alerts of every service.
+      service: '${params.service == "" && params.alertName != "" ? target.name : params.service}'
+      impact: '${vars.byAlert ? "none" : vars.impact}'    # "unknown" would give SEV1
+      atLeast: '${vars.major ? "SEV2" : vars.byAlert ? {"critical": "SEV2", "high": "SEV3"}[?params.alertSeverity].orValue("SEV4") : "SEV4"}'
+      why: 'impact: ${vars.impact}${vars.tier == "" ? "" : ", tier: " + vars.tier}${vars.byAlert ? ", alert: " + params.alertSeverity : ""}'
       security: ${params.security}
       detected: ${params.detected}
   - { id: incident, title: Read the incident, action: incident.get, with: { id: "${steps.open.id}" } }
@@ -101,7 +107,7 @@ act:
           op: fact
           id: ${steps.open.id}
           text: >-
-            ${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.none)}.
+            ${steps.open.changed ? "" : params.summary + ". "}${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.none)}.
             ${vars.ja ? "点検できなかった項目" : "Not probed"}: ${listed(steps.probes.unread, vars.none)}.
             ${vars.ja ? "候補のランブック" : "Runbooks that fit"}: ${listed(vars.next, vars.none)}.
       - id: news

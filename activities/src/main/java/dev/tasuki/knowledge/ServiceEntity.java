@@ -1,6 +1,7 @@
 package dev.tasuki.knowledge;
 
 import dev.tasuki.catalogue.house.DescribeService.Output;
+import dev.tasuki.configuration.ServiceTier;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.outbound.SystemAnswer;
 import java.util.List;
@@ -16,7 +17,7 @@ record ServiceEntity(SystemAnswer entity, List<EntityName> dependsOn, List<Entit
     return new Output(
         true,
         group ? ShortText.of("@" + owner.name().replaceFirst("^@", ""), 63) : "",
-        first(63, NOTES + "tier", "/metadata/labels/tier", "/spec/tier"),
+        first(63, ServiceTier.FIELDS.toArray(String[]::new)),
         shown(dependsOn),
         shown(usedBy),
         listed("partners"),

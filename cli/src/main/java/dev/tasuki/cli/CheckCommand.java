@@ -5,6 +5,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.library.Library;
+import dev.tasuki.library.ServiceTiers;
 import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.Problem;
@@ -91,6 +92,7 @@ final class CheckCommand extends TerminalCommand {
     Loaded loaded = ConfigurationReader.read(file, terminal().environment());
     loaded.source().ifPresent(source -> sources.put(source.file(), source));
     problems.addAll(loaded.problems());
+    loaded.configuration().ifPresent(read -> problems.addAll(ServiceTiers.check(read.systems())));
     loaded
         .configuration()
         .ifPresent(

@@ -43,6 +43,34 @@ class LocalCommandsTest {
   }
 
   @Test
+  void aCheckNamesTheServicesWhoseTierCannotBeRead() throws IOException {
+    Path services = Files.createDirectory(folder.resolve("services"));
+    Files.writeString(
+        services.resolve("all.yaml"),
+        """
+        { kind: Component, metadata: { name: shop, annotations: { tasuki/tier: Tier 1 } } }
+        ---
+        { kind: Component, metadata: { name: cart, labels: { tier: gold } } }
+        ---
+        { kind: Component, metadata: { name: mail }, spec: { tier: 2 } }
+        ---
+        { kind: Component, metadata: { name: wiki } }
+        """);
+    Files.writeString(services.resolve("broken.yaml"), "a: [");
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"),
+            "systems: { services: { kind: service-files, folder: services } }");
+
+    CommandRun run = CommandRun.of(Map.of(), "check", "--config", file.toString());
+
+    assertThat(run.code).isZero();
+    assertThat(run.out)
+        .contains(
+            "all.yaml", "the tier \"gold\" of the service \"cart\"", "broken.yaml", "2 warnings");
+  }
+
+  @Test
   void aSentenceFindsRunbooksThatLackSomeOfItsWords() {
     String told = "the disk of our Kafka broker is nearly full";
     CommandRun run = CommandRun.of(Map.of(), "runbooks", "--output=json", told);

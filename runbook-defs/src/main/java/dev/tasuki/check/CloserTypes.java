@@ -36,6 +36,8 @@ final class CloserTypes {
               Map.entry("status", TEXT),
               Map.entry("identity", TEXT),
               Map.entry("fingerprint", TEXT),
+              Map.entry("title", TEXT),
+              Map.entry("meaning", TEXT),
               Map.entry("startsAt", TEXT),
               Map.entry("name", TEXT),
               Map.entry("link", TEXT),

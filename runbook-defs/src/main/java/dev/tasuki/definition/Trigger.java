@@ -26,6 +26,9 @@ public record Trigger(
   /** The source of an alert in a test that names none. */
   public static final String SERVED = "alertmanager";
 
+  /** The source of a trigger that hears the alerts of every source. */
+  public static final String ANY_SOURCE = "any";
+
   public Trigger {
     with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
   }

@@ -30,6 +30,7 @@ public final class FunctionNames {
           "sort",
           "string",
           "sum",
+          "tier",
           "timestamp",
           "type");
   private static final List<String> MEMBER =

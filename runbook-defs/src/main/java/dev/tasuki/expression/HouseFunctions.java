@@ -6,6 +6,7 @@ import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.TypeParamType;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.tasuki.configuration.ServiceTier;
 import dev.tasuki.json.Json;
 import dev.tasuki.type.Values;
 import java.math.BigDecimal;
@@ -17,8 +18,9 @@ import java.util.regex.Pattern;
 
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
- * waves of which the last size repeats, {@code json(text)}, {@code listed(names, "none")}, {@link
- * CountedFunction}, {@link CompactFunction}, and those of {@link ListFunctions}.
+ * waves of which the last size repeats, {@code json(text)}, {@code tier("Tier 1")} → {@code "1"},
+ * {@code listed(names, "none")}, {@link CountedFunction}, {@link CompactFunction}, and those of
+ * {@link ListFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -75,6 +77,11 @@ final class HouseFunctions {
                 SimpleType.STRING),
             CelOverloadDecl.newGlobalOverload(
                 "listed_string_string", SimpleType.STRING, SimpleType.STRING, SimpleType.STRING)));
+    all.add(
+        CelFunctionDecl.newFunctionDeclaration(
+            "tier",
+            CelOverloadDecl.newGlobalOverload(
+                "tier_string", SimpleType.STRING, SimpleType.STRING)));
     return all;
   }
 
@@ -104,7 +111,14 @@ final class HouseFunctions {
                 String.class,
                 String.class,
                 (text, ifEmpty) -> text.isEmpty() ? ifEmpty : text)));
+    bindings.addAll(
+        CelFunctionBinding.fromOverloads(
+            "tier", CelFunctionBinding.from("tier_string", String.class, HouseFunctions::tier)));
     return bindings;
+  }
+
+  private static Object tier(String text) {
+    return ServiceTier.of(text).map(tier -> Integer.toString(tier.number())).orElse("");
   }
 
   private static Object listed(List<?> items, String ifEmpty) {

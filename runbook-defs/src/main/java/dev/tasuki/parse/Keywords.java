@@ -11,6 +11,7 @@ import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.PhaseName;
 import dev.tasuki.definition.Schedule;
+import dev.tasuki.definition.Trigger;
 import dev.tasuki.definition.TriggerStart;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,7 +53,7 @@ final class Keywords {
   static final List<String> SOURCES =
       Stream.concat(
               AlertSettings.SOURCES.stream().filter(source -> !source.equals("sqs")),
-              Stream.of("cloudwatch", SCHEDULE))
+              Stream.of("cloudwatch", Trigger.ANY_SOURCE, SCHEDULE))
           .toList();
 
   private Keywords() {}

@@ -2,8 +2,10 @@ package dev.tasuki.trial;
 
 import dev.tasuki.definition.Trigger;
 import dev.tasuki.json.Json;
+import dev.tasuki.trigger.AlertMeaning;
 import dev.tasuki.trigger.AlertPlace;
 import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.trigger.AlertTitle;
 import dev.tasuki.yaml.MappingReader;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Entry;
@@ -82,6 +84,8 @@ public record TrialAlert(
     seen.put("name", labels.getOrDefault(NAME, ""));
     seen.put("labels", labels);
     seen.put("annotations", annotations);
+    seen.put("title", AlertTitle.of(source, labels, annotations));
+    seen.put("meaning", AlertMeaning.of(source, labels).word());
     seen.put("link", "");
     seen.put("source", source);
     seen.put("severity", severity.word());

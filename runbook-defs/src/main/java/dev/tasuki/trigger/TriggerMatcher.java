@@ -34,6 +34,7 @@ public final class TriggerMatcher {
   /** Whether a trigger is asked about the alerts of a source. */
   public static boolean hears(Trigger trigger, String source) {
     return trigger.source().equals(source)
+        || trigger.source().equals(Trigger.ANY_SOURCE)
         || ALSO.getOrDefault(trigger.source(), List.of()).contains(source);
   }
 

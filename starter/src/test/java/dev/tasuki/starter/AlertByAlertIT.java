@@ -81,7 +81,7 @@ final class AlertByAlertIT {
       target: cluster
       triggers:
         - source: alertmanager
-          when: alert.labels.severity == "page"
+          when: alert.labels.severity == "ticket"
           otherwise: true
           target: ${alert.labels.cluster}
       steps:
@@ -167,10 +167,13 @@ final class AlertByAlertIT {
 
   @Test
   void whatNoOtherRunbookTakesGoesToTheOneForTheRest() {
-    Map<String, Object> page = labels("cluster", "prod-a", "severity", "page", "node", "rest-1");
-    assertThat(view(post(one(page, Map.of()))).path("runbook").asText()).isEqualTo("node-replace");
-    page.put("alertname", "NobodyKnowsThis");
-    assertThat(view(post(one(page, Map.of()))).path("runbook").asText()).isEqualTo("triage");
+    Map<String, Object> rest = labels("cluster", "prod-a", "severity", "ticket", "node", "rest-1");
+    assertThat(view(post(one(rest, Map.of()))).path("runbook").asText()).isEqualTo("node-replace");
+    rest.put("alertname", "NobodyKnowsThis");
+    assertThat(view(post(one(rest, Map.of()))).path("runbook").asText()).isEqualTo("triage");
+    rest.put("severity", "Critical");
+    assertThat(view(post(one(rest, Map.of()))).path("runbook").asText())
+        .isEqualTo("incident-initial-response");
   }
 
   @Test

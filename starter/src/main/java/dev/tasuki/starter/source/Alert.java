@@ -2,8 +2,10 @@ package dev.tasuki.starter.source;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.trigger.AlertMeaning;
 import dev.tasuki.trigger.AlertPlace;
 import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.trigger.AlertTitle;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -104,6 +106,8 @@ public record Alert(
     tree.put("identity", identity);
     tree.put("fingerprint", identity);
     tree.put("name", name());
+    tree.put("title", AlertTitle.of(source, labels, annotations));
+    tree.put("meaning", AlertMeaning.of(source, labels).word());
     tree.put("link", link);
     tree.put("detail", detail);
     return tree;

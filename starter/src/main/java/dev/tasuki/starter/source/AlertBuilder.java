@@ -134,7 +134,7 @@ final class AlertBuilder {
     return new Alert(
         source,
         status,
-        AlertSeverity.of(first("severity", "Severity")),
+        AlertSeverity.ofLabels(labels),
         identity,
         episodes,
         since,

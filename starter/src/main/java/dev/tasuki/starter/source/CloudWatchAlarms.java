@@ -5,20 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tasuki.configuration.AwsPartitions;
 import dev.tasuki.starter.sender.PostedJson;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.trigger.AlertSeverity;
 import java.net.URLEncoder;
+import java.text.Normalizer;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** A CloudWatch alarm. By SNS and by EventBridge it has the same identity, episode and labels. */
 final class CloudWatchAlarms {
   private static final Pattern SEVERITY_IN_NAME =
-      Pattern.compile("(?i)(?<![a-z0-9])(critical|warning|info|p[1-5]|sev[1-5])(?![a-z0-9])");
+      Pattern.compile(
+          "(?i)(?<![a-z0-9])(?<!\\bnon[-_ ]|_non[-_ ])(critical|warning|info|p[0-5]|sev[-_ ]?[0-5])(?![a-z0-9])");
+  private static final Pattern WORD_IN_CAMEL_CASE = Pattern.compile("(?<=[a-z0-9])(?=[A-Z][a-z])");
 
   private CloudWatchAlarms() {}
 
@@ -120,9 +125,23 @@ final class CloudWatchAlarms {
   private static AlertBuilder tagged(AlertBuilder alert, String name, PostedJson tags) {
     SortedMap<String, String> all = tags.node().isObject() ? tags.fields("") : new TreeMap<>();
     tags.items("").forEach(tag -> all.put(tag.text("/Key", "/key"), tag.text("/Value", "/value")));
-    Matcher word = SEVERITY_IN_NAME.matcher(name);
+    boolean said = all.keySet().stream().anyMatch("severity"::equalsIgnoreCase);
     return alert
         .labels(all)
-        .label("severity", all.getOrDefault("Severity", word.find() ? word.group() : ""));
+        .label("severity", said ? all.getOrDefault("Severity", "") : severityIn(name));
+  }
+
+  /** The most severe word of a name; empty if it has none. */
+  private static String severityIn(String name) {
+    String words =
+        WORD_IN_CAMEL_CASE
+            .matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
+            .replaceAll(" ");
+    return SEVERITY_IN_NAME
+        .matcher(words)
+        .results()
+        .map(MatchResult::group)
+        .min(Comparator.comparing(AlertSeverity::of))
+        .orElse("");
   }
 }

@@ -101,6 +101,39 @@ final class AlertSourcesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "severity, Critical, CRITICAL",
+    "SEVERITY, SEV-1, CRITICAL",
+    "severity, Ｐ１, CRITICAL",
+    "severity, P0, CRITICAL",
+    "severity, 緊急, CRITICAL",
+    "priority, P1, CRITICAL",
+    "severity, Sev 2, HIGH",
+    "severity, non-critical, MEDIUM",
+    "severity, P10, MEDIUM"
+  })
+  void aSeverityIsReadHoweverItIsWritten(String label, String value, AlertSeverity meant) {
+    String post =
+        sample("alertmanager")
+            .replace("\"severity\": \"warning\"", "\"%s\": \"%s\"".formatted(label, value));
+    assertThat(alert("alertmanager", post).severity()).isEqualTo(meant);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "info-api-5xx-CRITICAL, CRITICAL",
+    "OrdersCriticalErrors, CRITICAL",
+    "[SEV-1] orders, CRITICAL",
+    "orders-non-critical, MEDIUM",
+    "OrdersNonCritical, MEDIUM",
+    "orders-http1, MEDIUM"
+  })
+  void anAlarmHasTheMostSevereWordOfItsName(String name, AlertSeverity meant) {
+    String post = sample("cloudwatch").replace("orders-connections-critical", name);
+    assertThat(alert("eventbridge", post).severity()).isEqualTo(meant);
+  }
+
   @Test
   void anAlarmIsTheSameOnEachWay() {
     assertThat(

@@ -1,0 +1,87 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Critical alerts without a runbook of their own. The configured Alertmanager lists none of them.
+ */
+@Timeout(600)
+final class CriticalAlertsIT {
+  @TempDir private static Path folder;
+  @AutoClose private static Sandbox sandbox;
+
+  @BeforeAll
+  static void start() throws IOException {
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder).withNodes(1));
+    Files.writeString(
+        sandbox.configuration(),
+        Files.readString(sandbox.configuration())
+            .replace("shipped: [node-replace]", "shipped: [incident-initial-response]")
+            .replaceAll("(?m)^  prod-b:.*\n", ""));
+    sandbox.startApplications();
+  }
+
+  private static String run(String integration, String body) {
+    List<String> runs = sandbox.api().postAlert(integration, sandbox.alertToken(), body).runs();
+    assertThat(runs).hasSize(1);
+    return runs.getFirst();
+  }
+
+  private static String endOf(String run) {
+    RunView end = new Recovery(sandbox, "", "", List.of(), Instant.EPOCH).awaitEnd(run);
+    assertThat(end.state()).as(end.now()).isEqualTo(RunState.DONE);
+    return end.now();
+  }
+
+  private static String group(String version, String name, String service) {
+    return """
+    {"version": "%s", "alerts": [{"status": "firing", "startsAt": "%s",
+      "labels": {"alertname": "%s", "severity": "critical", "cluster": "prod-a", "service": "%s"}}]}
+    """
+        .formatted(version, Instant.now(), name, service);
+  }
+
+  private static String sample(String source) throws IOException {
+    return Files.readString(
+        SharedSandbox.home().resolve("docs/examples/alerts/" + source + ".json"));
+  }
+
+  @Test
+  void eachSourceOpensAnIncidentAndOnlyAServiceOfTheCatalogueASev1() throws IOException {
+    String ofGrafana = group("1", "CheckoutErrors", "shop");
+    String shop = run("grafana", ofGrafana);
+    String exporter =
+        run(
+            "main",
+            group(
+                "4",
+                "NodeFilesystemSpaceFillingUp",
+                "kube-prometheus-stack-prometheus-node-exporter"));
+    String monitor =
+        run("datadog", sample("datadog").replace("P2", "P1").replace(":shop", ":prod-a"));
+    assertThat(endOf(shop)).contains("(SEV1)");
+    assertThat(endOf(exporter)).contains("(SEV2)");
+    assertThat(endOf(monitor)).contains("(SEV2)");
+    assertThat(run("grafana", ofGrafana)).isEqualTo(shop);
+
+    assertThat(endOf(run("grafana", group("1", "DatasourceNoData", "mail")))).contains("(SEV3)");
+    assertThat(
+            endOf(run("eventbridge", sample("cloudwatch").replace("eu-west-1", "ap-northeast-1"))))
+        .contains("(SEV2)");
+  }
+}
