@@ -86,17 +86,15 @@ public final class AccountCheckup implements Checkup {
     }
   }
 
-  /** As for a cluster, it is no fault that some runbooks cannot run here. */
   private Diagnosis rights(
       String part, Optional<AccountRole> role, IdentityRights rights, PolicySimulation iam) {
     List<MissingRight> missing;
     try {
       missing = iam.missing(role.map(AccountRole::arn).orElseGet(() -> caller(role).arn()), rights);
     } catch (AwsError e) {
-      return Diagnosis.leftOut(part, messages.text("rights.unknown", e.code()));
+      return unknown(part, e.code());
     } catch (NoAwsAnswer e) {
-      return Diagnosis.leftOut(
-          part, messages.text("rights.unknown", String.valueOf(e.getMessage())));
+      return unknown(part, String.valueOf(e.getMessage()));
     }
     if (missing.isEmpty()) {
       return Diagnosis.good(part, messages.text("rights.all"));
@@ -108,9 +106,12 @@ public final class AccountCheckup implements Checkup {
             .sorted()
             .toList();
     String lacks = messages.text("rights.missing", some(missing), some(hindered));
-    return hindered.containsAll(rights.runbooks())
-        ? Diagnosis.degraded(part, lacks, messages.text("rights.mend", account.name()))
-        : Diagnosis.good(part, lacks);
+    return Diagnosis.degraded(part, lacks, messages.text("rights.mend", account.name()));
+  }
+
+  private Diagnosis unknown(String part, String cause) {
+    return Diagnosis.unknown(
+        part, messages.text("rights.unknown", cause), messages.text("rights.unknown.mend"));
   }
 
   private String some(List<?> all) {

@@ -31,8 +31,15 @@ final class DoctorText {
         these.forEach(one -> append(text, one));
       }
     }
+    return text.append('\n').append(verdict(found)).append('\n').toString();
+  }
+
+  private String verdict(List<Diagnosis> found) {
     long wrong = found.stream().filter(Diagnosis::wrong).count();
-    return text.append('\n').append(texts.text("doctor.sum", wrong)).append('\n').toString();
+    long unanswered = found.stream().filter(Diagnosis::unanswered).count();
+    return wrong == 0 && unanswered > 0
+        ? texts.text("doctor.unanswered", unanswered)
+        : texts.text("doctor.sum", wrong);
   }
 
   private static String word(Condition condition) {

@@ -73,9 +73,10 @@ final class DoctorIT {
   }
 
   @Test
-  void allIsWellWithTheSandboxsOwnFile(Sandbox sandbox) {
+  void nothingIsWrongWithTheSandboxsOwnFileThoughItsAwsCannotSimulateRights(Sandbox sandbox) {
     Cli.Said said = doctor(sandbox.configuration());
-    assertThat(said.text()).endsWith("All is well.\n");
+    assertThat(said.text())
+        .endsWith("Nothing wrong was found, but 2 things could not be checked.\n");
     assertThat(said.code()).isZero();
   }
 

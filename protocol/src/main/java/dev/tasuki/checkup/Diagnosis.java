@@ -15,7 +15,7 @@ public record Diagnosis(String part, Condition condition, String text, Optional<
   public enum Condition {
     @JsonProperty("good")
     GOOD,
-    /** Not looked at, for a reason that lies in tasuki.yml or in how it was asked. */
+    /** Not checked: tasuki.yml or the command leaves it out, or it could not be checked. */
     @JsonProperty("left-out")
     LEFT_OUT,
     /** Wrong; worker and starter work, and something that people count on does not. */
@@ -34,6 +34,11 @@ public record Diagnosis(String part, Condition condition, String text, Optional<
     return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.empty());
   }
 
+  /** It should have been checked and could not be; {@code mend} says how it can be. */
+  public static Diagnosis unknown(String part, String why, String mend) {
+    return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.of(mend));
+  }
+
   public static Diagnosis degraded(String part, String text, String mend) {
     return new Diagnosis(part, Condition.DEGRADED, text, Optional.of(mend));
   }
@@ -45,6 +50,11 @@ public record Diagnosis(String part, Condition condition, String text, Optional<
   /** Whether somebody has something to mend. */
   public boolean wrong() {
     return condition.compareTo(Condition.LEFT_OUT) > 0;
+  }
+
+  /** Whether a check was tried and gave no answer. */
+  public boolean unanswered() {
+    return condition == Condition.LEFT_OUT && mend.isPresent();
   }
 
   /** In one line, for logs and for the answer of a probe. */

@@ -32,8 +32,10 @@ public final class AttributesCheckup implements Checkup {
       lacking = namespace.attributes().missing();
     } catch (StatusRuntimeException e) {
       return List.of(
-          Diagnosis.leftOut(
-              part(), messages.text("attributes.unknown", name, e.getStatus().getCode())));
+          Diagnosis.unknown(
+              part(),
+              messages.text("attributes.unknown", name, e.getStatus().getCode()),
+              messages.text("attributes.unknown.mend")));
     }
     return List.of(
         lacking.isEmpty()

@@ -151,13 +151,10 @@ public final class ClusterCheckup implements Checkup {
             .limit(NAMED)
             .map(one -> messages.text("rights.example", one.getKey(), one.getValue()))
             .collect(Collectors.joining(", "));
-    return lacking.size() < all
-        ? Diagnosis.good(
-            part, does + messages.text("rights.some", all - lacking.size(), all, examples))
-        : Diagnosis.degraded(
-            part,
-            does + messages.text("rights.none", examples),
-            messages.text("rights.mend", lacking.keySet().iterator().next()));
+    return Diagnosis.degraded(
+        part,
+        does + messages.text("rights.some", lacking.size(), all, examples),
+        messages.text("rights.mend"));
   }
 
   private Diagnosis unreached(String address, KubernetesClientException e) {

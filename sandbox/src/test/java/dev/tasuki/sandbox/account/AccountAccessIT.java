@@ -162,13 +162,18 @@ class AccountAccessIT {
   }
 
   private Diagnosis doctorOfChanges() {
+    return doctorOfChanges(List.of("node-replace"));
+  }
+
+  private Diagnosis doctorOfChanges(List<String> ids) {
     Account account = shop.configuration.accounts().lastEntry().getValue();
-    PinnedRunbook runbook =
-        Library.load(List.of(), StandardCatalogue.get()).find("node-replace").orElseThrow().pin();
+    Library library = Library.load(List.of(), StandardCatalogue.get());
+    List<PinnedRunbook> runbooks =
+        ids.stream().map(id -> library.find(id).orElseThrow().pin()).toList();
     return new AccountCheckup(
             account,
             shop.accounts,
-            () -> new LeastRights(shop.configuration, account, List.of(runbook)),
+            () -> new LeastRights(shop.configuration, account, runbooks),
             Locale.ENGLISH)
         .look()
         .getLast();
@@ -183,7 +188,11 @@ class AccountAccessIT {
             when: { PolicySourceArn: "arn:aws:iam::123456789012:role/ops/tasuki-change" }
             answer: { EvaluationResults: [{ EvalActionName: "${request.ActionNames.0}", EvalDecision: %s }] }
         """;
-    assertThat(doctorOfChanges().text()).contains("were not checked");
+    assertThat(doctorOfChanges())
+        .matches(Diagnosis::unanswered)
+        .extracting(Diagnosis::text)
+        .asString()
+        .contains("were not checked");
 
     shop.aws.play(decided.formatted("implicitDeny"));
     assertThat(doctorOfChanges())
@@ -193,5 +202,22 @@ class AccountAccessIT {
 
     shop.aws.play(decided.formatted("allowed"));
     assertThat(doctorOfChanges().text()).contains("may do all");
+  }
+
+  @Test
+  void aRightThatOnlyOneOfTwoRunbooksLacksIsWrong() {
+    shop.aws.play(
+        """
+        answers:
+          - operation: iam:SimulatePrincipalPolicy
+            answer: { EvaluationResults: [{ EvalActionName: "autoscaling:TerminateInstanceInAutoScalingGroup", EvalDecision: allowed }] }
+        """);
+
+    assertThat(doctorOfChanges(List.of("node-replace", "db-failover")))
+        .matches(Diagnosis::wrong)
+        .extracting(Diagnosis::text)
+        .asString()
+        .contains("rds:FailoverDBCluster")
+        .endsWith("; needed by db-failover");
   }
 }

@@ -31,6 +31,8 @@ class ClusterCheckupIT {
 
   @TempDir Path folder;
 
+  private final SortedMap<String, ClusterRoles> roles = new TreeMap<>(Map.of(RUNBOOK, needed()));
+
   private static ClusterRoles needed() {
     return ClusterRoles.of(
         Library.load(List.of(), StandardCatalogue.get()).find(RUNBOOK).orElseThrow().calls());
@@ -49,7 +51,6 @@ class ClusterCheckupIT {
             Optional.empty(),
             List.of(),
             Optional.empty());
-    SortedMap<String, ClusterRoles> roles = new TreeMap<>(Map.of(RUNBOOK, needed()));
     try (ConfiguredClusters clusters =
         new ConfiguredClusters(new TreeMap<>(Map.of("real", cluster)))) {
       return new ClusterCheckup(cluster, clusters, () -> roles, Locale.ENGLISH).look();
@@ -82,6 +83,23 @@ class ClusterCheckupIT {
   }
 
   @Test
+  void oneRunbookThatLacksARightIsWrongThoughAnotherHasAllOfItsOwn() throws IOException {
+    Rbac leases = new Rbac("coordination.k8s.io", "leases", List.of("deletecollection"));
+    roles.put("lease-reset", new ClusterRoles(needed().read(), List.of(leases)));
+
+    List<Diagnosis> found =
+        look(identity("partly", needed().read()), identity("partly-changes", needed().change()));
+
+    assertThat(found)
+        .filteredOn(Diagnosis::wrong)
+        .singleElement()
+        .extracting(Diagnosis::line)
+        .asString()
+        .startsWith("clusters.real.change: ")
+        .contains("1 of 2 runbooks, such as lease-reset (lacks \"deletecollection leases");
+  }
+
+  @Test
   void whoLacksARightAndWhoMayGiveHimselfEveryOneIsTold() throws IOException {
     ApiAccess weak = identity("weak", List.of(new Rbac("", "pods", List.of("list"))));
     ApiAccess strong =
@@ -96,7 +114,8 @@ class ClusterCheckupIT {
         .anyMatch(
             line ->
                 line.startsWith("clusters.real: ")
-                    && line.contains("lacks rights for every runbook, such as node-replace (lacks"))
+                    && line.contains(
+                        "lacks rights for 1 of 1 runbooks, such as node-replace (lacks"))
         .anyMatch(
             line ->
                 line.startsWith("clusters.real.change: ")

@@ -110,7 +110,8 @@ final class SlackPeopleCheckup implements Checkup {
             .map(String::strip)
             .toList();
     if (scopes.isEmpty()) {
-      return Diagnosis.leftOut(TOKEN, messages.text("scopes.unknown"));
+      return Diagnosis.unknown(
+          TOKEN, messages.text("scopes.unknown"), messages.text("scopes.unknown.mend"));
     }
     SortedSet<String> wanted = SlackApp.scopes(SlackApp.usesGroups(people));
     List<String> lacking = wanted.stream().filter(scope -> !scopes.contains(scope)).toList();
@@ -175,7 +176,9 @@ final class SlackPeopleCheckup implements Checkup {
       String id = member.slackUser().orElseThrow();
       UsersInfoResponse answer = methods.usersInfo(request -> request.user(id));
       if (MISSING_SCOPE.equals(answer.getError())) {
-        return List.of(Diagnosis.leftOut(MEMBERS, messages.text("people.unasked")));
+        return List.of(
+            Diagnosis.unknown(
+                MEMBERS, messages.text("people.unasked"), messages.text("scopes.mend")));
       }
       if (!answer.isOk() || answer.getUser().isDeleted() || answer.getUser().isRestricted()) {
         strangers.add(
