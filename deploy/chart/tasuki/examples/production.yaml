@@ -25,7 +25,9 @@ config:
     groups: { "@platform-sre": [aiko, ben, chie] }
   policy:
     gates: [{ approvers: ["@owner"], number: 2 }]
-    may: [{ verbs: [execute], who: ["@platform-sre", "alert:main"] }]
+    may:
+      - { verbs: [execute], who: ["@platform-sre", "alert:main"] }
+      - { verbs: [command], who: ["@platform-sre"] }
   keys:
     signing: { id: starter-2026-11, key: "file:/run/secrets/tasuki-signing/starter-2026-11.key" }
     verifying:

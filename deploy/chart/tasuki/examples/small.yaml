@@ -20,7 +20,7 @@ config:
       ben: {}
     groups: { "@team": [aiko, ben] }
   policy:
-    may: [{ verbs: [execute], who: ["@team"] }]
+    may: [{ verbs: [execute, command], who: ["@team"] }]
   keys:                                 # tasuki keys new --id starter-1 --file starter.key
     signing: { id: starter-1, key: "file:/run/secrets/tasuki-signing/starter.key" }
     verifying:
