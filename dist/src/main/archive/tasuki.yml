@@ -35,6 +35,7 @@ policy:
     - { approvers: ["@owner"], number: 1 }
   may:                               # without a rule for "execute" nobody starts a run that changes anything
     - { verbs: [execute], who: ["@sre"] }
+    - { verbs: [command], who: ["@sre"] }   # without this rule, every member may abort a run or move a held one on
 
 # Neither worker nor starter starts without keys: by these a worker knows what the starter has sent.
 #   bin/tasuki keys new

@@ -20,6 +20,10 @@
 
   <files>
     <file>
+      <source>src/main/archive/tasuki</source>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>../cli/target/cli.classpath</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
@@ -47,6 +51,7 @@
       <outputDirectory>.</outputDirectory>
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>tasuki</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -64,7 +69,19 @@
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
         <include>SECURITY.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>README.ja.md</include>
         <include>docs/**</include>
+        <include>deploy/**</include>
+        <!-- Runbooks, scenarios and tables that the documents link to. -->
+        <include>runbook-defs/library/**</include>
+        <include>runbook-defs/src/main/resources/dev/tasuki/search/examples/**</include>
+        <include>runbook-defs/src/main/resources/dev/tasuki/search/synonyms.txt</include>
+        <include>catalogue/src/main/resources/dev/tasuki/catalogue/aws/operation/reviewed/**</include>
+        <include>sandbox/src/main/resources/dev/tasuki/sandbox/aws/scenarios/**</include>
+        <include>sandbox/src/main/resources/dev/tasuki/sandbox/troubles/**</include>
+        <include>e2e/src/test/resources/dev/tasuki/e2e/roll-back.yaml</include>
+        <!-- What "tasuki demo" fetches its programs with. -->
         <include>tools/requirements.txt</include>
         <include>tools/kubernetes/*/go.*</include>
       </includes>
@@ -77,6 +94,7 @@
       <includes>
         <include>conda-forge</include>
         <include>kubernetes/build</include>
+        <include>postgresql/fetch</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

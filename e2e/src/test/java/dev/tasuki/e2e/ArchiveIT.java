@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.installation.Release;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people install: unpacked, moved, and started by a Java that has no compiler. */
 final class ArchiveIT {
   private static final String NAME = "tasuki-" + Release.VERSION;
+
+  /** Pages about working on Tasuki itself, whose commands are typed in a checkout. */
+  private static final Set<String> FOR_CONTRIBUTORS =
+      Set.of(
+          "CONTRIBUTING.md",
+          "docs/architecture.md",
+          "docs/changing-workflows.md",
+          "docs/performance.md");
+
+  private static final Pattern RELATIVE_PATH =
+      Pattern.compile("(?<![\\w/.:-])[\\w.-]+(/[\\w.-]*\\w)+");
 
   @TempDir static Path folder;
   private static Path installed = Path.of("");
@@ -80,6 +93,70 @@ final class ArchiveIT {
           .as("applications want different versions of a jar? Name one in the dependencyManagement")
           .containsExactlyInAnyOrderElementsOf(taken);
     }
+  }
+
+  @Test
+  void everyLinkOfItsDocumentsLeadsToAFileInIt() throws Exception {
+    List<MarkdownPage> pages = MarkdownPage.below(installed, "");
+    assertThat(pages)
+        .extracting(MarkdownPage::name)
+        .contains("docs/install.md", "deploy/README.md");
+    List<String> broken = new ArrayList<>();
+    for (MarkdownPage page : pages) {
+      page.linkedFiles().stream()
+          .filter(link -> !Files.exists(installed.resolve(page.name()).resolveSibling(link)))
+          .forEach(link -> broken.add(page.name() + ": " + link));
+    }
+    assertThat(broken).as("add the file to archive.xml, or remove the link").isEmpty();
+  }
+
+  @Test
+  void everyFileOfTheProjectThatItsDocumentsUseIsInIt() throws Exception {
+    List<String> committed =
+        ProgramOutput.of(List.of("git", "-C", MarkdownPage.CHECKOUT.toString(), "ls-files"))
+            .ofSuccess()
+            .lines()
+            .toList();
+    List<String> missing = new ArrayList<>();
+    for (MarkdownPage page : MarkdownPage.below(installed, "")) {
+      if (!FOR_CONTRIBUTORS.contains(page.name())) {
+        usedPaths(page)
+            .filter(
+                path -> committed.stream().anyMatch(file -> (file + "/").startsWith(path + "/")))
+            .filter(path -> !Files.exists(installed.resolve(path)))
+            .forEach(path -> missing.add(page.name() + ": " + path));
+      }
+    }
+    assertThat(missing)
+        .as("add the file to archive.xml, or say in that paragraph that it is in \"a checkout\"")
+        .isEmpty();
+  }
+
+  /** The paths in its commands and code, except where the reader is sent to a checkout. */
+  private static Stream<String> usedPaths(MarkdownPage page) {
+    MarkdownPage forUsers =
+        new MarkdownPage(page.name(), page.text().replaceAll("(?m)^.*\\ba checkout\\b.*$", ""));
+    return Stream.concat(
+            forUsers.codeSpans().stream(), forUsers.blocks().stream().map(MarkdownPage.Block::text))
+        .flatMap(code -> RELATIVE_PATH.matcher(code.replace("/opt/tasuki/", "")).results())
+        .map(found -> Path.of(found.group()).normalize().toString())
+        .distinct();
+  }
+
+  @Test
+  void theCommandAsTheDocumentsWriteItWorksInItsFolder() throws Exception {
+    String typed = "cd \"$0\" && ./tasuki check docs/examples/node-drain.yaml";
+    assertThat(run("", List.of("sh", "-c", typed, installed.toString()))).contains("no problems");
+  }
+
+  @Test
+  void itHasEveryFileOfDeployAndWhatTheDemoFetchesItsProgramsWith() throws Exception {
+    try (Stream<Path> files = Files.walk(MarkdownPage.CHECKOUT.resolve("deploy"))) {
+      assertThat(files.map(MarkdownPage.CHECKOUT::relativize).toList())
+          .allMatch(file -> Files.exists(installed.resolve(file)));
+    }
+    assertThat(List.of("conda-forge", "kubernetes/build", "postgresql/fetch"))
+        .allMatch(script -> Files.isExecutable(installed.resolve("tools").resolve(script)));
   }
 
   private static Path jre() {

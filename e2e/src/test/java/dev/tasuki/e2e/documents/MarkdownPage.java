@@ -19,7 +19,7 @@ public record MarkdownPage(String name, String text) {
 
   private static final Pattern BLOCK =
       Pattern.compile(
-          "^ *(`{3,}|~{3,}) *(\\w*)[^\n]*\n(.*?)^ *\\1$", Pattern.DOTALL | Pattern.MULTILINE);
+          "^( *)(`{3,}|~{3,}) *(\\w*)[^\n]*\n(.*?)^ *\\2$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]+)[^)]*\\)");
 
@@ -64,7 +64,9 @@ public record MarkdownPage(String name, String text) {
     return BLOCK
         .matcher(text)
         .results()
-        .map(found -> new Block(name, found.group(2), found.group(3)))
+        .map(
+            found ->
+                new Block(name, found.group(3), found.group(4).indent(-found.group(1).length())))
         .toList();
   }
 
