@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
@@ -48,10 +49,9 @@ final class JournalStoresIT {
 
   @Test
   void postgresqlWithTheTableAndRightsOfTheManual(@TempDir Path folder) throws Exception {
-    String manual = Files.readString(SharedSandbox.home().resolve("docs/journal.md"));
     try (LocalPostgres server = new LocalPostgres(folder)) {
       server.execute("create user tasuki password 'writer'");
-      server.execute(manual.split("```sql", -1)[1].split("```", -1)[0]);
+      server.execute(ShownConfiguration.JOURNAL_TABLE.text());
       String store =
           "postgresql: { url: \"jdbc:postgresql://127.0.0.1:%d/postgres?sslrootcert=%s\", user: tasuki, password: \"env:SECRET\" }"
               .formatted(server.port, server.certificate);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -31,9 +32,10 @@ final class MysqlProbeIT {
   private static final String TABLES =
       """
       create database shop;
-      create table shop.tasuki_probe (run varchar(64) primary key);
       create sequence shop.numbers nocache;
-      """;
+      use shop;
+      """
+          + ShownConfiguration.PROBE_TABLE.text();
 
   @TempDir static Path folder;
   private static ChildProcess server;

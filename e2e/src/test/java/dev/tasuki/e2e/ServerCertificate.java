@@ -17,11 +17,11 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * A certificate of 127.0.0.1, in a folder as a Secret of type {@code kubernetes.io/tls} is mounted.
  */
-record ServerCertificate(KeyStore store) {
+public record ServerCertificate(KeyStore store) {
   private static final String PASSWORD = "of-a-test";
   private static final String NAME = "starter";
 
-  static ServerCertificate in(Path folder)
+  public static ServerCertificate in(Path folder)
       throws IOException, InterruptedException, GeneralSecurityException {
     Path file = folder.resolve("store");
     String made =
@@ -52,7 +52,7 @@ record ServerCertificate(KeyStore store) {
   }
 
   /** Trusts nobody else. */
-  HttpClient client() throws GeneralSecurityException {
+  public HttpClient client() throws GeneralSecurityException {
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(store);

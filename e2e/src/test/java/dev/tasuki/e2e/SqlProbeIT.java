@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.sandbox.process.Await;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -29,10 +30,10 @@ final class SqlProbeIT {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     postgres = new LocalPostgres(folder);
+    postgres.execute(ShownConfiguration.PROBE_TABLE.text());
     postgres.execute(
         """
         create table orders as select 1 id;
-        create table tasuki_probe (run varchar(64) primary key);
         create sequence numbers;
         create function wipe() returns int language sql as 'delete from orders returning id';
         create function reopen() returns text language sql as $$select set_config('transaction_read_only', null, true)$$
