@@ -491,7 +491,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm} -Dtasuki.fork=${surefire.forkNumber}</argLine>
+            <!-- In a thread of its own, a test fails at its time limit even if it ignores the interrupt. -->
+            <argLine>${test.jvm} -Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD -Dtasuki.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
@@ -651,7 +652,7 @@
         <directory>${project.basedir}/target/beside</directory>
       </build>
     </profile>
-    <!-- All of the kill matrix instead of a sample; docs/guarantees.md. -->
+    <!-- The long tests in full instead of a sample. .ci/long runs them in parts. -->
     <profile>
       <id>kill-matrix</id>
       <properties>
@@ -666,7 +667,7 @@
         <tasuki.browser>true</tasuki.browser>
       </properties>
     </profile>
-    <!-- Runs that the released version began go on under this one; the first time it is built, from the history. -->
+    <!-- Runs that each release began go on under this version. The releases are built once, from the history. -->
     <profile>
       <id>upgrade</id>
       <build>

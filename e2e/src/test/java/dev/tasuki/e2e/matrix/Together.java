@@ -15,7 +15,9 @@ final class Together {
   /** Every failure is told, not only the first. */
   static <T> void each(List<T> all, Consumer<T> what) {
     List<Throwable> failures = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // Not closed: close() would wait for ever for a task that waits for a worker which is gone.
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    try {
       List<Future<?>> running = new ArrayList<>();
       for (T one : all) {
         running.add(threads.submit(() -> what.accept(one)));
@@ -30,6 +32,8 @@ final class Together {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
+    } finally {
+      var _ = threads.shutdownNow();
     }
     if (!failures.isEmpty()) {
       AssertionError all0 =
