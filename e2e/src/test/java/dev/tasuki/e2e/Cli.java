@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
-record Cli(Sandbox sandbox, String person) {
+public record Cli(Sandbox sandbox, String person) {
   /** What it prints; its exit code tells how the run stands. */
   String say(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
@@ -38,10 +38,10 @@ record Cli(Sandbox sandbox, String person) {
   }
 
   /** What a command printed, and how it ended. */
-  record Said(int code, String text) {}
+  public record Said(int code, String text) {}
 
   /** A command that needs no starter. */
-  static Said run(List<String> arguments) {
+  public static Said run(List<String> arguments) {
     List<String> jars = Installation.at(SharedSandbox.home()).classPath("cli");
     List<String> command =
         new ArrayList<>(

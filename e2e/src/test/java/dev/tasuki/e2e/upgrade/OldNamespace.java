@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The namespace as it was set up for the released version: the ten search attributes that it wants,
+ * The namespace as it was set up for the first release: the ten search attributes that it wants,
  * which fill it, and none of today's.
  */
 final class OldNamespace {

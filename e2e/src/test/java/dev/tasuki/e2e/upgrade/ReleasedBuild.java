@@ -14,18 +14,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /**
- * The released version, as {@code tools/released} builds it from the history of this checkout.
+ * A release, as {@code tools/released} builds it from the history of this checkout.
  *
+ * @param format its format version: 1 for the first release
  * @param folder with a class path for each application
  */
-record ReleasedBuild(Path folder) {
-  /** From the tools cache; built if it is not there. */
-  static ReleasedBuild fetch(Path home) {
-    return new ReleasedBuild(
-        new ToolsCache(home, System.getenv(), System.out::println, Locale.ENGLISH).fetchRelease());
+record ReleasedBuild(int format, Path folder) {
+  static final Path HOME =
+      Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
+
+  /** The format versions of all releases, oldest first. */
+  static List<Integer> formats() throws IOException {
+    return IntStream.rangeClosed(1, commits().size()).boxed().toList();
+  }
+
+  private static List<String> commits() throws IOException {
+    return Files.readAllLines(HOME.resolve("tools/released/commit"));
+  }
+
+  /** From the tools cache; built if it is not there. Skips the test in a clone without history. */
+  static ReleasedBuild fetch(int format) throws IOException {
+    String commit = commits().get(format - 1);
+    if (ProgramOutput.of(List.of("git", "-C", HOME.toString(), "cat-file", "-e", commit)).code()
+        != 0) {
+      String why =
+          "Skipping the upgrade from %s, which is not in the history of this checkout"
+              .formatted(commit);
+      System.out.println(why);
+      Assumptions.abort(why);
+    }
+    ToolsCache tools = new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
+    return new ReleasedBuild(format, tools.fetchRelease(commit));
   }
 
   ChildProcess worker(Path configuration, Path log) {
@@ -58,8 +82,10 @@ record ReleasedBuild(Path folder) {
             .filter(file -> String.valueOf(file.getFileName()).startsWith("runbook-defs-"))
             .findFirst()
             .orElseThrow();
-    try (FileSystem files = FileSystems.newFileSystem(jar)) {
-      return Files.readString(files.getPath("dev", "tasuki", "library", name));
+    try (FileSystem files = FileSystems.newFileSystem(jar);
+        Stream<Path> library = Files.walk(files.getPath("dev", "tasuki", "library"))) {
+      return Files.readString(
+          library.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
     }
   }
 

@@ -9,10 +9,12 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.signature.SigningKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -28,15 +30,13 @@ final class TeamServers implements AutoCloseable {
   private static final Duration READY = Duration.ofMinutes(5);
   private static final Duration STOP = Duration.ofSeconds(30);
 
-  private final Path home;
   private final Path folder;
   private final Sandbox sandbox;
   private final ReleasedBuild release;
   private String keys;
   private final Deque<ChildProcess> started = new ArrayDeque<>();
 
-  TeamServers(Path home, Path folder, Sandbox sandbox, ReleasedBuild release) throws IOException {
-    this.home = home;
+  TeamServers(Path folder, Sandbox sandbox, ReleasedBuild release) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.sandbox = sandbox;
     this.release = release;
@@ -53,6 +53,26 @@ final class TeamServers implements AutoCloseable {
   /** For the processes that start from now on. */
   void addToKeys(String lines) {
     keys += lines;
+  }
+
+  /** Makes the processes that start from now on keep a journal. Comes after {@link #addToKeys}. */
+  void keepJournal() throws IOException {
+    SigningKeys signing = SigningKeys.make("journal");
+    Path key = Files.writeString(folder.resolve("journal-key"), signing.privateText());
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    keys +=
+        """
+        journal:
+          folder: "%s"
+          signing: { id: journal, key: "file:%s" }
+          verifying: [{ id: journal, public: "%s" }]
+        """
+            .formatted(Files.createDirectory(folder.resolve("journal")), key, signing.publicText());
+  }
+
+  /** The team's {@code tasuki.yml}, for the command line. */
+  String configuration() throws IOException {
+    return own("command-line").configuration().toString();
   }
 
   /** Where large values are. */
@@ -104,7 +124,11 @@ final class TeamServers implements AutoCloseable {
   private ChildProcess launch(Application application, Own own, int management) {
     return application.launch(
         new Application.Place(
-            Installation.at(home), own.configuration(), management, System.getenv(), own.log()));
+            Installation.at(ReleasedBuild.HOME),
+            own.configuration(),
+            management,
+            System.getenv(),
+            own.log()));
   }
 
   /** What one process has for itself. */

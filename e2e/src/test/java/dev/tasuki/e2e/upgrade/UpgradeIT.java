@@ -14,18 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A team upgrades from the released version while runs are open: new worker beside the old one, old
- * one stopped, and the starters likewise. {@code mvn verify -Pupgrade}.
+ * A team upgrades from each release while runs are open: new worker beside the old one, old one
+ * stopped, and the starters likewise. {@code .ci/long upgrade}.
  */
 @EnabledIfSystemProperty(named = "tasuki.upgrade", matches = "true")
-@Timeout(1800)
 final class UpgradeIT {
   /** A fifth of them may be ill at once before a run refuses. */
   private static final int NODES = 60;
@@ -33,15 +32,17 @@ final class UpgradeIT {
   /** In which the calls end that were made without a proof. */
   private static final Duration ROLL_OUT = Duration.ofMinutes(1);
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("dev.tasuki.e2e.upgrade.ReleasedBuild#formats")
   void whatTheReleaseLeftOpenGoesOnUnderThisVersionAndEachChangeHappensOnce(
-      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-    Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
-    ReleasedBuild release = ReleasedBuild.fetch(home);
-    SandboxOptions options = SandboxOptions.quiet(home, folder.resolve("sandbox"));
+      int format, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    ReleasedBuild release = ReleasedBuild.fetch(format);
+    SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(NODES));
-        TeamServers team = new TeamServers(home, folder.resolve("team"), sandbox, release)) {
-      OldNamespace.make(sandbox.temporalAddress());
+        TeamServers team = new TeamServers(folder.resolve("team"), sandbox, release)) {
+      if (format == 1) {
+        OldNamespace.make(sandbox.temporalAddress());
+      }
       writeRunbooks(team, release);
       ChildProcess first = team.releasedWorker("released-worker-1");
       ChildProcess starter = team.releasedStarter("released-starter");

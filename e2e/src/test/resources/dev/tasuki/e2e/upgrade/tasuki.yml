@@ -1,4 +1,4 @@
-# As a team wrote it for the released version: it must open unchanged. The test fills in what stands in ${}, and appends the keys
+# As a team wrote it for the first release: it must open unchanged. The test fills in what stands in ${}, and appends the keys
 # that the released "tasuki keys new" printed.
 temporal: { address: "${temporal}", namespace: default }
 links: { starter: https://tasuki.example.com }

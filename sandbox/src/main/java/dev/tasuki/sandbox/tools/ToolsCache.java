@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * {@code ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}: a Python environment with moto and the Temporal
  * command line, at the versions and hashes of {@code tools/requirements.txt}, a Kubernetes control
  * plane, at those of {@code tools/kubernetes}, Helm, Prometheus, and the released version, at the
- * commit of {@code tools/released}. Fetching is idempotent and safe when two do it at once.
+ * commits of {@code tools/released}. Fetching is idempotent and safe when two do it at once.
  */
 public final class ToolsCache {
   /**
@@ -192,21 +192,20 @@ public final class ToolsCache {
   }
 
   /**
-   * The released version, built from the history of the checkout if it is not there, which takes
+   * The release of a commit, built from the history of the checkout if it is not there, which takes
    * some minutes: {@code lib} and, for each application, a file with its class path.
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
-  public Path fetchRelease() {
-    Path sources = home.resolve("tools").resolve("released");
-    Path build = sources.resolve("build");
+  public Path fetchRelease(String commit) {
+    Path build = home.resolve("tools").resolve("released").resolve("build");
     return cache.of(
-        "released",
-        List.of(sources.resolve("commit"), build),
+        "released-" + commit,
+        List.of(build),
         ready -> {
           progress.accept(messages.text("released.building", ready));
           Command.run(
-              List.of(build.toString(), ready.toString()),
+              List.of(build.toString(), ready.toString(), commit),
               Map.of("JAVA_HOME", System.getProperty("java.home")),
               "build the released version",
               _ -> {});
