@@ -31,11 +31,11 @@ contents.fields.cards: カード会員データ
 contents.fields.basis: 判断の根拠と件数
 reported.text: >-
   第一報を提出するか、法務から不要の判断を得てください。
-  ${steps.contents.cards ? "【アクワイアラーとカードブランド】直ちに" : ""}${steps.contents.europe ? "【GDPR の監督機関】" + string(vars.known + duration("72h")) + " まで" : ""}${steps.contents.japan ? "【個人情報保護委員会の速報】" + string(vars.known + duration("72h")) + " まで（遅くともその 2 日後）" : ""}
+  ${steps.contents.cards ? "【アクワイアラーとカードブランド】直ちに" : ""}${steps.contents.europe ? "【GDPR の監督機関】" + string(vars.known + duration("72h")) + " まで" : ""}${steps.contents.japan ? "【個人情報保護委員会の速報】" + lastDay(vars.known, 3, "Asia/Tokyo") + " まで（日本時間。遅くともその 2 日後）" : ""}
 reported.fields.proof: 確認できるチケットか URL
 reported.checklist.0: 各報告を提出したか、理由を付けて不要と判断した
 reported.checklist.1: 本人と契約先への通知方法を決めた
 finish-2.message: >-
   ${params.name} は非公開です。
   ${steps.contents.by} の判断は「${steps.contents.basis}」です。
-  ${steps.contents.japan ? "確報の期限は " + string(vars.known + duration("720h")) + "（不正目的の場合はその 30 日後）で、この実行からは通知しません" : ""}
+  ${steps.contents.japan ? "確報の期限は " + lastDay(vars.known, 30, "Asia/Tokyo") + "（日本時間。不正目的の場合は " + lastDay(vars.known, 60, "Asia/Tokyo") + "）で、この実行からは通知しません" : ""}

@@ -23,7 +23,15 @@ cases:
       - { at: close, by: taro, approve: true }
       - { at: contents, by: jiro, answer: { japan: true, europe: true, cards: true, basis: 900 rows. } }
       - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
-    expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-04 }
+    expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-03 (Japan time) }
+  - name: the day on which it was known in Japan is day 1
+    params: { knownAt: "2025-12-22T00:30:00+09:00" }
+    people:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: contents, by: jiro, answer: { japan: true, europe: false, cards: false, basis: 900 rows. } }
+      - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
+    expect: { outcome: done, message: "due by 2026-01-20 (Japan time), or by 2026-02-19 after" }
   - name: an abort does not open a snapshot again
     params: { kind: ebs-snapshot }
     people:

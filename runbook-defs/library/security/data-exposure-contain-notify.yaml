@@ -93,8 +93,8 @@ steps:
         Send the first reports, or have lawyers waive them.
         ${steps.contents.cards ? "Acquirer and card brands: at once." : ""}
         ${steps.contents.europe ? "Supervisory authority (GDPR): by " + string(vars.known + duration("72h")) + "." : ""}
-        ${steps.contents.japan ? "Personal Information Protection Commission: by " + string(vars.known + duration("72h"))
-        + ", two days later at most." : ""}
+        ${steps.contents.japan ? "Personal Information Protection Commission: by " + lastDay(vars.known, 3, "Asia/Tokyo")
+        + " (Japan time), two days later at most." : ""}
       checklist:
         - Each report is sent, or waived with a reason.
         - It is decided how the people concerned and customers with contracts are told.
@@ -105,5 +105,5 @@ steps:
       outcome: done
       message: >-
         ${params.name} is not public. ${steps.contents.by} says: ${steps.contents.basis}
-        ${steps.contents.japan ? "The final report in Japan is due by " + string(vars.known + duration("720h"))
-        + ", or 30 days later after an attack. This run does not remind you." : ""}
+        ${steps.contents.japan ? "The final report in Japan is due by " + lastDay(vars.known, 30, "Asia/Tokyo")
+        + " (Japan time), or by " + lastDay(vars.known, 60, "Asia/Tokyo") + " after an attack. This run does not remind you." : ""}

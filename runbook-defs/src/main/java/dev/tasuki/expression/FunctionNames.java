@@ -18,6 +18,7 @@ public final class FunctionNames {
           "has",
           "int",
           "json",
+          "lastDay",
           "listed",
           "matches",
           "max",

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code tier("Tier 1")} → {@code "1"},
- * {@code listed(names, "none")}, {@link CountedFunction}, {@link CompactFunction}, and those of
- * {@link ListFunctions}.
+ * {@code listed(names, "none")}, {@link CountedFunction}, {@link CompactFunction}, {@link
+ * LastDayFunction}, and those of {@link ListFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -50,6 +50,7 @@ final class HouseFunctions {
     List<CelFunctionDecl> all = new ArrayList<>(ListFunctions.declarations());
     all.add(CompactFunction.declaration());
     all.add(CountedFunction.declaration());
+    all.add(LastDayFunction.declaration());
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
             "json",
@@ -89,6 +90,7 @@ final class HouseFunctions {
     List<CelFunctionBinding> bindings = new ArrayList<>(ListFunctions.bindings());
     bindings.addAll(CompactFunction.bindings());
     bindings.addAll(CountedFunction.bindings());
+    bindings.addAll(LastDayFunction.bindings());
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "json", CelFunctionBinding.from("json_string", String.class, HouseFunctions::json)));

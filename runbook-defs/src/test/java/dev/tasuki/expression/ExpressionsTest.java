@@ -87,6 +87,8 @@ final class ExpressionsTest {
         "compact({'at': timestamp(0), 'names': ['']}, []) == {'names': ['']}",
         "listed(['a', 'b'], 'none') == 'a, b' && listed([], 'none') == 'none'",
         "listed('a; b', 'none') == 'a; b' && listed('', 'none') == 'none'",
+        "lastDay(timestamp('2026-12-22T14:59:59Z'), 30, 'Asia/Tokyo') == '2027-01-20'",
+        "lastDay(timestamp('2026-12-22T15:00:00Z'), 30, 'Asia/Tokyo') == '2027-01-21'",
         "quantity('1Ki') == 1024.0 && quantity('250m') == 0.25",
         "chunks([1, 2, 3, 4, 5, 6], [1, 2]) == [[1], [2, 3], [4, 5], [6]]"
       })
@@ -131,6 +133,7 @@ final class ExpressionsTest {
         "duration('1 day')",
         "quantity('1 GB')",
         "chunks([1], [0])",
+        "lastDay(timestamp('2026-12-22T15:00:00Z'), 30, 'Tokyo')",
         "listed([dyn(1)], 'none')",
         "'a'.matches('(')",
         ""

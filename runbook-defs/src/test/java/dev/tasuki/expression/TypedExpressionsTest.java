@@ -36,6 +36,7 @@ final class TypedExpressionsTest {
       delimiter = '→',
       value = {
         "bool('true') && dyn(text) == 'a' || int('1') in [1, 2] → bool",
+        "lastDay(now, 30, 'Asia/Tokyo') → string",
         "chunks(texts, [1, 5]) → list of list of string",
         "double('1.5') + quantity('512Mi') → number",
         "now - duration('1h') > timestamp('2026-11-22T09:00:00Z') → bool",
