@@ -4,6 +4,7 @@ import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Breakers;
+import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.ResolvedAlerts;
 import dev.tasuki.starter.run.RunEndings;
@@ -36,13 +37,14 @@ final class AlertBeans {
       Runbooks runbooks,
       Runs runs,
       TemporalRuns temporal,
+      LostRuns lost,
       Memories memories,
       Breakers breakers,
       Clock clock) {
     return new Alerts(
         new WantedRuns(configuration, runbooks),
         runs,
-        new ExistingRuns(runs, new RunEndings(temporal, clock), memories, clock),
+        new ExistingRuns(runs, lost, new RunEndings(temporal, clock), memories, clock),
         new ResolvedAlerts(temporal, clock),
         breakers);
   }

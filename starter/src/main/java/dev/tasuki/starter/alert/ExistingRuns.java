@@ -2,6 +2,7 @@ package dev.tasuki.starter.alert;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.RunEndings;
 import dev.tasuki.starter.run.RunEndings.Ending;
@@ -20,6 +21,7 @@ final class ExistingRuns {
   private static final int REMEMBERED = 20_000;
 
   private final Runs runs;
+  private final LostRuns lost;
   private final RunEndings endings;
   private final Memories memories;
   private final Clock clock;
@@ -38,9 +40,10 @@ final class ExistingRuns {
           .expireAfterWrite(Duration.ofMinutes(2))
           .build();
 
-  ExistingRuns(Runs runs, RunEndings endings, Memories memories, Clock clock) {
+  ExistingRuns(Runs runs, LostRuns lost, RunEndings endings, Memories memories, Clock clock) {
     this.endings = endings;
     this.runs = runs;
+    this.lost = lost;
     this.memories = memories;
     this.clock = clock;
   }
@@ -59,18 +62,19 @@ final class ExistingRuns {
    */
   private record Latest(String id, int further, Ending ending) {}
 
-  Choice of(WantedRun wanted) {
-    String id = wanted.ids().getFirst();
-    String known = found.getIfPresent(id);
+  Choice of(WantedRun asked) {
+    String known = found.getIfPresent(asked.ids().getFirst());
     if (known != null) {
-      return new Choice.Join(wanted, known);
+      return new Choice.Join(asked, known);
     }
+    WantedRun wanted = asked.past(lost);
+    String id = wanted.ids().getFirst();
     Choice choice =
         wanted.ids().size() == 1 && heldBack.getIfPresent(id) != null
             ? new Choice.Start(wanted)
             : choose(wanted, id);
     if (choice instanceof Choice.Join join) {
-      found.put(id, join.run());
+      found.put(asked.ids().getFirst(), join.run());
     }
     return choice;
   }
@@ -90,12 +94,13 @@ final class ExistingRuns {
     Latest latest = latest(wanted);
     return latest.ending() instanceof Ending.NoAction(Instant ended)
             && FurtherRuns.due(wanted.alert(), latest.further(), ended, clock.instant())
-        ? new Choice.Start(wanted.further(latest.further() + 1))
+        ? new Choice.Start(wanted.further(latest.further() + 1).past(lost))
         : new Choice.Join(wanted, latest.id());
   }
 
   /** The ids of the runs that may be open for an episode. */
-  List<String> mayBeOpen(WantedRun wanted) {
+  List<String> mayBeOpen(WantedRun asked) {
+    WantedRun wanted = asked.past(lost);
     return wanted.mayHaveFurtherRuns() ? List.of(latest(wanted).id()) : wanted.ids();
   }
 
@@ -103,7 +108,7 @@ final class ExistingRuns {
     String id = wanted.ids().getFirst();
     for (int further = 0; ; further++) {
       Ending ending = endings.of(id);
-      String next = wanted.further(further + 1).start().id();
+      String next = lost.current(wanted.further(further + 1).start().id());
       if (ending instanceof Ending.Other
           || further == FurtherRuns.MOST
           || !had(next, wanted.alert())) {

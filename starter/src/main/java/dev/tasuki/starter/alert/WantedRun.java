@@ -7,6 +7,7 @@ import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.starter.run.AlertStart;
+import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.StormShare;
 import dev.tasuki.starter.source.Alert;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A run that an alert wants, and that may be started.
@@ -52,6 +54,14 @@ record WantedRun(
   WantedRun further(int number) {
     RunStart next = start.further(number);
     return new WantedRun(next, proposed, command, ignored, alert, List.of(next.id()), limited);
+  }
+
+  /** The same with none of the ids whose runs Temporal has lost. */
+  WantedRun past(LostRuns lost) {
+    RunStart current = lost.current(start);
+    List<String> all =
+        Stream.concat(Stream.of(current.id()), ids.stream().skip(1).map(lost::current)).toList();
+    return new WantedRun(current, proposed, command, ignored, alert, all, limited);
   }
 
   /** As the breakers look at it. */
