@@ -41,7 +41,10 @@ public final class StepEvidence {
       return new EvidenceReference(store.get().put(bytes));
     } catch (PayloadStoreException e) {
       throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT, "the evidence could not be written: " + e.getMessage(), e);
+          RunbookError.TARGET_TRANSIENT,
+          "the evidence could not be written to \"%s\": %s"
+              .formatted(store.get().place(), e.getMessage()),
+          e);
     }
   }
 }

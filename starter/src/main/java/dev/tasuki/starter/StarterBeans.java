@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
 import dev.tasuki.namespace.sharing.SharingWatch;
@@ -248,7 +249,8 @@ final class StarterBeans {
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
       Journal journal,
-      SharingWatch sharing) {
-    return new Readiness(configuration, runbooks, temporal, journal, sharing);
+      SharingWatch sharing,
+      HistoryProtection protection) {
+    return new Readiness(configuration, runbooks, temporal, journal, sharing, protection);
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.kubernetes.access.ClusterCheckup;
@@ -48,7 +49,8 @@ final class WorkerCheckups {
       WorkflowServiceStubs temporal,
       Journal journal,
       ConfiguredClusters clusters,
-      SharingWatch sharing) {
+      SharingWatch sharing,
+      HistoryProtection protection) {
     this.sharing = sharing;
     Checkups checkups = new Checkups(LONGEST, Locale.ENGLISH);
     this.needed =
@@ -56,7 +58,8 @@ final class WorkerCheckups {
             checkups,
             List.of(
                 new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
-                JournalCheckup.of(journal)),
+                JournalCheckup.of(journal),
+                protection.checkup()),
             WorkerCheckups::warn);
     List<Checkup> others = new ArrayList<>();
     others.add(

@@ -6,6 +6,7 @@ import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.Diagnosis.Condition;
 import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.namespace.AttributesCheckup;
@@ -49,7 +50,8 @@ public final class Readiness implements AutoCloseable {
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
       Journal journal,
-      SharingWatch sharing) {
+      SharingWatch sharing,
+      HistoryProtection protection) {
     this.sharing = sharing;
     this.configuration = configuration;
     this.runbooks = runbooks;
@@ -60,7 +62,8 @@ public final class Readiness implements AutoCloseable {
             checkups,
             List.of(
                 new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
-                JournalCheckup.of(journal)),
+                JournalCheckup.of(journal),
+                protection.checkup()),
             Readiness::warn);
     this.attributes =
         new CheckupRounds(
@@ -105,6 +108,12 @@ public final class Readiness implements AutoCloseable {
         .map(Diagnosis::line)
         .forEach(missing::add);
     return missing;
+  }
+
+  /** What the last checks found; this asks nobody. */
+  Stream<Diagnosis> problems() {
+    return Stream.of(store.wrong(), attributes.wrong(), sharing.differences())
+        .flatMap(List::stream);
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

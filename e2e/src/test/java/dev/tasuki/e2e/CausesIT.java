@@ -1,0 +1,161 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.standin.Barrier;
+import dev.tasuki.sandbox.standin.Moment;
+import io.temporal.client.WorkflowStub;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What users are told of runs that stand still or were ended, with encrypted histories. */
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class CausesIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @AutoClose private final HttpClient http = HttpClient.newHttpClient();
+  @AutoClose private Sandbox sandbox;
+  @AutoClose private Frontend temporal;
+  private String withoutKeys;
+  private String terminated;
+
+  @BeforeAll
+  void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder).withNodes(20));
+    temporal = new Frontend(sandbox);
+    withoutKeys = Files.readString(sandbox.configuration());
+    useKey("history-1");
+    sandbox.startApplications();
+  }
+
+  private void useKey(String key) throws IOException {
+    String lines = HistoryLines.of(sandbox, Instant.EPOCH, true, key);
+    sandbox.configure(_ -> withoutKeys.replace("\nkeys:\n", "\nkeys:\n" + lines));
+  }
+
+  @Test
+  @Order(1)
+  void theJournalSettlesAChangeThatWasUnderWayAtATermination() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    terminated = recovery.alert();
+    WorkflowStub workflow = temporal.client().newUntypedWorkflowStub(terminated);
+    // Connects beforehand: the held request has only seconds.
+    var _ = workflow.describe();
+    try (Barrier cordon = recovery.holdCordon(Moment.AFTER_EFFECT)) {
+      recovery.approve(terminated);
+      cordon.awaitReached(PATIENCE);
+      workflow.terminate("by \u001b[2Jhand");
+    }
+
+    eventually(() -> api("runs/" + terminated), "(outcome): kubernetes.cordon: changed");
+    RunView view = recovery.page(terminated).view();
+    assertThat(view.state()).isEqualTo(RunState.TERMINATED);
+    assertThat(view.now()).contains("Terminated in Temporal", "hand").doesNotContain("\u001b");
+    assertThat(view.wrong())
+        .contains("Left changed, and not undone: cordon")
+        .doesNotContain("Not known");
+    assertThat(view.changes().getFirst().approvedBy()).containsExactly(DemoPerson.HANAKO);
+    eventually(() -> api("runs?state=terminated"), terminated);
+  }
+
+  @Test
+  @Order(2)
+  void aJournalThatIsAwayIsNamedByShowHealthAndMetrics() throws IOException {
+    Path journal = sandbox.folder().resolve("journal");
+    Path away = Files.move(journal, journal.resolveSibling("unmounted"));
+    try {
+      String run = noSuchNode("first").alert();
+
+      eventually(() -> api("runs/" + run), "TSK520", "journal", "does not exist");
+      eventually(() -> worker("/health/ready"), "the journal cannot be written");
+      assertThat(worker("/metrics")).contains(problems("journal", 1), problems("keys.history", 0));
+
+      assertThat(api("runs/" + terminated))
+          .contains("Not known whether it happened", "The journal may know more");
+
+      temporal.client().newUntypedWorkflowStub(run).terminate("before its first step");
+      assertThat(api("runs/" + run)).contains("\"state\":\"terminated\"", "\"changes\":[]");
+    } finally {
+      Files.move(away, journal);
+    }
+    eventually(() -> worker("/metrics"), problems("journal", 0));
+  }
+
+  @Test
+  @Order(3)
+  void anEndedRunNeedsNoWorkerAndAWorkerWithoutTheKeyIsNotCalledMissing() throws IOException {
+    Recovery nobody = noSuchNode("second");
+    String ended = nobody.alert();
+    RunView byWorker = nobody.awaitEnd(ended);
+    String waiting = Recovery.ofSomeNode(sandbox).alert();
+    nobody.awaitQuestion(waiting);
+
+    sandbox.killWorker();
+    RunView replayed = nobody.page(ended).view();
+    assertThat(replayed).usingRecursiveComparison().ignoringFields("notes").isEqualTo(byWorker);
+
+    useKey("history-2");
+    sandbox.startWorker();
+    eventually(() -> api("runs/" + waiting), "TSK506", "history key");
+    eventually(() -> worker("/health/ready"), "history-1", "which this process lacks");
+    assertThat(worker("/metrics")).doesNotContain(problems("keys.history", 0));
+  }
+
+  private Recovery noSuchNode(String name) {
+    return new Recovery(sandbox, name, "i-0", List.of(), Instant.now());
+  }
+
+  private static String problems(String part, int number) {
+    return "tasuki_health_problems{part=\"%s\"} %d.0".formatted(part, number);
+  }
+
+  private static void eventually(Supplier<String> answer, String... texts) {
+    String[] last = {""};
+    var _ =
+        Await.until(
+            PATIENCE,
+            () -> {
+              last[0] = answer.get();
+              return List.of(texts).stream().allMatch(last[0]::contains);
+            });
+    assertThat(last[0]).contains(texts);
+  }
+
+  private String api(String path) {
+    return sandbox.api().get("/api/v1/" + path, sandbox.person(DemoPerson.HANAKO)).body();
+  }
+
+  private String worker(String path) {
+    URI uri = URI.create("http://127.0.0.1:" + sandbox.ports().workerManagement() + path);
+    return http.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+        .join()
+        .body();
+  }
+}

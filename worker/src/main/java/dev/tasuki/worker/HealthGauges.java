@@ -1,0 +1,25 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.checkup.HealthMetric;
+import dev.tasuki.configuration.TasukiConfiguration;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micronaut.context.annotation.Context;
+import java.util.stream.Stream;
+
+/** Exports what the worker's health reports. */
+@Context
+final class HealthGauges {
+  HealthGauges(TasukiConfiguration configuration, WorkerCheckups checkups, MeterRegistry meters) {
+    HealthMetric metric =
+        new HealthMetric(
+            configuration.clusters().keySet(),
+            () -> Stream.concat(checkups.broken(), checkups.degraded()));
+    for (String part : metric.parts()) {
+      Gauge.builder(HealthMetric.NAME, () -> metric.of(part))
+          .description(HealthMetric.DESCRIPTION)
+          .tag("part", part)
+          .register(meters);
+    }
+  }
+}
