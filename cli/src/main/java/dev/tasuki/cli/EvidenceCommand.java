@@ -5,6 +5,7 @@ import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.bundle.EvidenceCheck;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.payload.PayloadFolder;
+import dev.tasuki.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class EvidenceCommand extends CommandGroup {
         bundle.write(file);
       } catch (IOException e) {
         throw new CliException(
-            ExitCode.NO, text("evidence.unwritten", file, e.getClass().getSimpleName()), e);
+            ExitCode.NO, text("evidence.unwritten", file, CauseText.ofFile(e)), e);
       }
       terminal().print(text("evidence.written", file) + "\n");
       return check(this, bundle, keysOf(configuration), Output.text);

@@ -44,7 +44,7 @@ final class CausesIT {
   @AutoClose private Sandbox sandbox;
   @AutoClose private Frontend temporal;
   private String withoutKeys;
-  private String terminated;
+  private String terminated = "";
 
   @BeforeAll
   void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {

@@ -5,9 +5,14 @@ import dev.tasuki.activity.TargetFailure;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.checkup.Checkup;
 import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.kubernetes.access.NeededRights.Right;
 import dev.tasuki.message.Messages;
+import dev.tasuki.problem.CauseText;
+import dev.tasuki.problem.ErrorText;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -71,7 +76,18 @@ public final class ClusterCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    KubernetesClient reads = clients.of(cluster.name(), Identity.READ);
+    KubernetesClient reads;
+    try {
+      reads = clients.of(cluster.name(), Identity.READ);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.TARGET_UNCONFIGURED
+          || !(cluster.access().login() instanceof Login.Kubeconfig)) {
+        throw e;
+      }
+      // A part of its own, so that a metric can tell it from a cluster that does not answer.
+      String why = ErrorText.of(e.error(), String.valueOf(e.getMessage()), messages.language());
+      return List.of(new Diagnosis(part() + ".kubeconfig", unseen(), why, Optional.empty()));
+    }
     String address = reads.getMasterUrl().toString();
     try {
       if (roles.isEmpty()) {
@@ -163,7 +179,7 @@ public final class ClusterCheckup implements Checkup {
             .read(e)
             .or(() -> new NetworkFailures().read(e))
             .map(TargetFailure::message)
-            .orElseGet(() -> e.getClass().getSimpleName());
+            .orElseGet(() -> CauseText.of(e));
     return Diagnosis.degraded(
         part(),
         messages.text("unreached", address, why),

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -105,6 +106,10 @@ class ConfiguredClustersTest {
           .hasMessageContainingAll(said, NAME)
           .hasMessageNotContaining("s3cr3t")
           .hasNoCause();
+      Cluster cluster = RecordingApi.cluster(NAME, access, Optional.empty());
+      assertThat(ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH).look().getFirst().line())
+          .startsWith("clusters." + NAME + ".kubeconfig: ")
+          .contains(said);
     }
   }
 

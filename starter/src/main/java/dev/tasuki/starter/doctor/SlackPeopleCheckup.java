@@ -16,6 +16,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.message.Messages;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.slackapp.SlackApp;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class SlackPeopleCheckup implements Checkup {
     } catch (SlackApiException e) {
       found.add(unasked(messages.text("status", e.getResponse().code())));
     } catch (IOException e) {
-      found.add(unasked(messages.text("away", settings.api(), e.getClass().getSimpleName())));
+      found.add(unasked(messages.text("away", settings.api(), CauseText.of(e))));
     }
     return found;
   }
