@@ -250,6 +250,17 @@ final class AlertByAlertIT {
   }
 
   @Test
+  void anAnswerCountsTheRefusalsThatItDoesNotList() {
+    AlertPost post = AlertPost.firing("Unanswered", "prod-a", "n1");
+    for (int i = 0; i < 103; i++) {
+      post.with("firing", labels("cluster", "prod-a", "node", "n1"), Map.of(), "day " + i);
+    }
+    JsonNode answer = post(post);
+    assertThat(answer.path("notStarted")).hasSize(100);
+    assertThat(answer.path("moreNotStarted").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void aTriggerThatLacksALabelDoesNotStopTheNext() {
     Map<String, Object> ill = labels("alertname", "Ill", "cluster", "prod-a", "machine", "m1");
     JsonNode answer = post(one(ill, Map.of()));

@@ -11,11 +11,13 @@ import java.util.Optional;
  * @param heldBack what a breaker did not let it start; left out where nothing was
  * @param notStarted alerts that a runbook answers, or that cannot be read, and for which nothing
  *     could be started; left out where there is none, and at most {@value #SHOWN}
+ * @param moreNotStarted how many of those are not listed; left out where all are
  */
 public record AlertAnswer(
     List<Run> runs,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeldBack> heldBack,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NotStarted> notStarted) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NotStarted> notStarted,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int moreNotStarted) {
   /** So many reasons are listed. */
   static final int SHOWN = 100;
 

@@ -44,7 +44,8 @@ final class AlertOutcomes {
     return new AlertAnswer(
         List.copyOf(runs),
         List.copyOf(heldBack),
-        notStarted.stream().limit(AlertAnswer.SHOWN).toList());
+        notStarted.stream().limit(AlertAnswer.SHOWN).toList(),
+        Math.max(0, notStarted.size() - AlertAnswer.SHOWN));
   }
 
   void run(WantedRun wanted, String id, boolean joined) {

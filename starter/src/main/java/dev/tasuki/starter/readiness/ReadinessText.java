@@ -60,6 +60,9 @@ record ReadinessText(Messages texts) {
     if (report.checked() < report.planned()) {
       lines.add(texts.text("morning.unchecked", report.planned() - report.checked()));
     }
+    if (report.findings().size() == ReadinessReport.MOST_FINDINGS) {
+      lines.add(texts.text("morning.first", ReadinessReport.MOST_FINDINGS));
+    }
     Map<String, String> reasons =
         report.findings().stream()
             .collect(

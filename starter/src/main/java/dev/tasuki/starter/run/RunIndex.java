@@ -182,13 +182,15 @@ public final class RunIndex {
   List<String> openBeside(String id, String target, Predicate<ListedRun> visible) {
     try {
       String place = RunFilter.quotable(target, "cluster or account");
-      return find(
-              all -> all.open().on(place),
-              run -> run.target().equals(place) && !run.id().equals(id) && visible.test(run),
-              LISTED)
-          .stream()
-          .map(this::line)
-          .toList();
+      List<String> open =
+          find(
+                  all -> all.open().on(place),
+                  run -> run.target().equals(place) && !run.id().equals(id) && visible.test(run),
+                  SEARCHED)
+              .stream()
+              .map(this::line)
+              .toList();
+      return ShortList.of(open, LISTED);
     } catch (RunbookException e) {
       // The run is started; what else is open is only a courtesy.
       LOG.warn("cannot list open runs beside {}: {}", id, e.getMessage());

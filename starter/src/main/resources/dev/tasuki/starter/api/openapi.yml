@@ -1360,6 +1360,7 @@ components:
               message: { type: string }
               until: { type: string, format: date-time, description: Left out where only a person lets alerts start it again. }
               command: { type: string, description: By which a person starts it. }
+        moreNotStarted: { type: integer, description: "How many more there are than the 100 that notStarted lists; left out where it lists all." }
         notStarted:
           type: array
           description: "Alerts that a runbook answers, or that cannot be read, and for which nothing could be started; left out where there is none."

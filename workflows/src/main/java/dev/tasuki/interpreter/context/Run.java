@@ -38,6 +38,11 @@ import java.util.TreeSet;
 
 /** What the parts of the machine share: the run's facts, its memory, and this turn's orders. */
 public final class Run extends Outbox {
+  private static final int MOST_NOTES = 20;
+
+  /** From these rules on, a last note says that others were left out. */
+  private static final int SAYS_NOTES_ARE_CUT = 7;
+
   private static final int DETAIL_CHARACTERS = 500;
 
   public final PinnedRunbook runbook;
@@ -371,8 +376,13 @@ public final class Run extends Outbox {
   }
 
   public void note(String note) {
-    if (!memory.notes.contains(note) && memory.notes.size() < 20) {
+    if (memory.notes.contains(note)) {
+      return;
+    }
+    if (memory.notes.size() < MOST_NOTES) {
       memory.notes.add(cut(note, 300));
+    } else if (memory.notes.size() == MOST_NOTES && memory.semantics >= SAYS_NOTES_ARE_CUT) {
+      memory.notes.add("Later notes are left out: a run keeps %d.".formatted(MOST_NOTES));
     }
   }
 }
