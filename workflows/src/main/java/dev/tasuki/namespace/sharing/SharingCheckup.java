@@ -132,7 +132,10 @@ public final class SharingCheckup implements Checkup {
           .forEach(report -> others.put(report.process(), report));
     } catch (StatusRuntimeException e) {
       return List.of(
-          Diagnosis.leftOut(PART, messages.text("shared.unknown", e.getStatus().getCode())));
+          Diagnosis.unknown(
+              PART,
+              messages.text("shared.unknown", e.getStatus().getCode()),
+              messages.text("shared.unknown.mend")));
     }
     process.ifPresent(others::remove);
     Map<SharedSetting, String> uses = new EnumMap<>(SharedSetting.class);
@@ -146,7 +149,11 @@ public final class SharingCheckup implements Checkup {
               own.fingerprint().ifPresent(used -> uses.put(setting, used));
             }
           } catch (IOException | RunbookException e) {
-            found.add(Diagnosis.leftOut(PART, messages.text("shared.unread", setting.key)));
+            found.add(
+                Diagnosis.unknown(
+                    PART,
+                    messages.text("shared.unread", setting.key),
+                    messages.text("shared.unread.mend")));
           }
         });
     process.ifPresent(name -> reports.post(new ProcessReport(name, uses, lacks).text()));
