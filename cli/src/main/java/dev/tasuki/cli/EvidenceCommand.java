@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.bundle.BundledRun;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.bundle.EvidenceCheck;
 import dev.tasuki.journal.chain.JournalStore;
@@ -8,6 +9,7 @@ import dev.tasuki.payload.PayloadFolder;
 import dev.tasuki.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,15 +100,27 @@ final class EvidenceCommand extends CommandGroup {
       TerminalCommand command, EvidenceBundle bundle, List<String> keys, Output output) {
     EvidenceCheck found = EvidenceCheck.of(bundle, keys);
     List<String> lines =
-        new ArrayList<>(
-            List.of(
-                command.text("audit.intact", found.entries(), found.head()),
-                command.text(found.whole() ? "evidence.whole" : "evidence.part", found.run())));
+        new ArrayList<>(List.of(command.text("audit.intact", found.entries(), found.head())));
+    if (found.runs().size() > 1) {
+      lines.add(command.text("evidence.several", found.runs().size(), found.run()));
+      found.runs().forEach(run -> lines.add("  " + line(command, run)));
+    } else {
+      lines.add(command.text(found.whole() ? "evidence.whole" : "evidence.part", found.run()));
+    }
     found.keys().forEach(key -> lines.add(command.text("audit.key", key)));
     found.starterKeys().forEach(key -> lines.add(command.text("evidence.starter", key)));
     if (keys.isEmpty()) {
       lines.add(command.text("audit.no-key"));
     }
     return AuditVerifyCommand.tell(command, output, found, found.flaws(), lines);
+  }
+
+  private static String line(TerminalCommand command, BundledRun run) {
+    String missing = command.text("evidence.missing");
+    return command.text(
+        "evidence.one",
+        run.firstRunId().isEmpty() ? missing : run.firstRunId(),
+        run.started().map(Instant::toString).orElse(missing),
+        run.ended().map(Instant::toString).orElse(missing));
   }
 }

@@ -103,4 +103,34 @@ final class AuditCommandsTest {
         .contains("INCOMPLETE");
     assertThat(run("evidence", "export", "drain:prod-a:a", "--out", zip).code).isEqualTo(1);
   }
+
+  @Test
+  void aBundleOfTwoRunsWithOneIdNamesEachAndIsNotCalledWhole() {
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    try (Journal journal =
+        Journals.open(
+            "worker", configuration, Secrets.of(Map.of()), InstantSource.fixed(CommandRun.NOW))) {
+      journal.append(
+          List.of(
+              ofRun("start", "lost", "01"),
+              ofRun("end", "lost", "02"),
+              ofRun("start", "open", "03")));
+    }
+
+    assertThat(
+            run("evidence", "export", "drain:prod-a:b", "--out", folder.resolve("b.zip").toString())
+                .out)
+        .contains(
+            "NOT ONE RUN: it holds 2 different runs",
+            "lost: start 2026-11-01T00:00:00Z, end 2026-11-02T00:00:00Z",
+            "open: start 2026-11-03T00:00:00Z, end not in the bundle")
+        .doesNotContain("from its start to its end");
+  }
+
+  private static JournalEntry ofRun(String kind, String firstRunId, String day) {
+    Instant at = Instant.parse("2026-11-" + day + "T00:00:00Z");
+    return JournalEntry.of(kind, at, "", "", Map.of("firstRunId", firstRunId))
+        .about("drain:prod-a:b", "");
+  }
 }
