@@ -75,6 +75,7 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
           case SCHEDULE -> "notice.schedule";
           case READINESS -> "notice.readiness";
           case FILE -> "notice.file";
+          case SWITCHES -> "notice.switches";
         };
     String title =
         messages.text(

@@ -58,6 +58,7 @@ final class AuditCommand extends JournalCommand {
           "session",
           "configuration",
           "bundle",
+          "switches",
           "outage",
           "dropped",
           "forged");

@@ -28,6 +28,8 @@ public record Notice(
     /** The morning message: {@code why} is all of it, line by line, in the configured language. */
     READINESS,
     /** A file of runbooks has errors, and is not loaded. */
-    FILE
+    FILE,
+    /** Everything is paused, since the record of pauses and freezes was lost. */
+    SWITCHES
   }
 }

@@ -30,12 +30,14 @@ public record Switchboard(
   /** The name of what nobody signed: the record before this one was lost. */
   public static final String LOST_BY = "tasuki";
 
+  /** Why everything is paused then. */
+  public static final String LOST =
+      "Temporal lost the record of pauses and freezes, and it could not be rebuilt completely, so"
+          + " nothing is changed until two members have resumed everything";
+
   private static final int RESUMED = 50;
   private static final int PAUSED = 500;
   private static final int FREEZES = 100;
-  private static final String LOST =
-      "the record of what is paused was ended in Temporal, so nobody knows what was; two people"
-          + " say by resuming everything that changes may go on";
 
   public Switchboard {
     lines = List.copyOf(lines);
@@ -59,6 +61,29 @@ public record Switchboard(
         List.of(new PauseEntry(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
         List.of(),
         List.of());
+  }
+
+  /**
+   * This board in the place of one that was lost or went back in time.
+   *
+   * @param beyond the highest revision that is known to have been in force
+   * @param incomplete whether pauses or freezes may be missing; then everything is paused
+   */
+  public Switchboard recovered(int beyond, boolean incomplete, Instant now) {
+    Switchboard lost = afterLoss(now);
+    int next = Math.max(lost.revision, Math.max(revision, beyond) + 1);
+    if (!incomplete) {
+      return new Switchboard(next, begun, lines, freezes, lifts);
+    }
+    List<PauseEntry> all = new ArrayList<>(lines);
+    all.removeIf(line -> line.scope() == SwitchScope.EVERYTHING);
+    all.addAll(lost.lines);
+    return new Switchboard(next, now, all, freezes, lifts);
+  }
+
+  /** Whether everything is paused since the record before this one was lost. */
+  public boolean lost() {
+    return lines.stream().anyMatch(line -> line.open() && line.pause().isEmpty());
   }
 
   /** What is paused, in the order of {@link #lines}. */
@@ -234,7 +259,7 @@ public record Switchboard(
     return freezes.stream().filter(freeze -> freeze.body().name().equals(name)).findFirst();
   }
 
-  private static boolean on(FreezeRecord freeze, Instant now) {
+  static boolean on(FreezeRecord freeze, Instant now) {
     return freeze.until().filter(until -> !until.isAfter(now)).isEmpty();
   }
 

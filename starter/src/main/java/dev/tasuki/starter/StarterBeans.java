@@ -1,9 +1,11 @@
 package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.json.Json;
 import dev.tasuki.namespace.sharing.SharingWatch;
 import dev.tasuki.policy.Allowances;
@@ -30,10 +32,13 @@ import dev.tasuki.starter.run.RunOccasions;
 import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.SearchableNamespace;
+import dev.tasuki.starter.run.SwitchesWatch;
 import dev.tasuki.starter.run.Switching;
 import dev.tasuki.starter.run.TemporalBreakers;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.TemporalSwitches;
+import dev.tasuki.switchboard.SwitchboardCopies;
+import dev.tasuki.switches.recovery.SwitchesRecovery;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -137,8 +142,14 @@ final class StarterBeans {
   }
 
   @Singleton
-  TemporalSwitches switches(WorkflowClient client, TemporalRuns temporal) {
-    return new TemporalSwitches(client, temporal);
+  TemporalSwitches switches(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Journal journal,
+      WorkflowClient client,
+      Clock clock) {
+    SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
+    return new TemporalSwitches(new SwitchesRecovery(client, configuration, copies, clock));
   }
 
   @Singleton
@@ -250,7 +261,8 @@ final class StarterBeans {
       WorkflowServiceStubs temporal,
       Journal journal,
       SharingWatch sharing,
+      SwitchesWatch switches,
       HistoryProtection protection) {
-    return new Readiness(configuration, runbooks, temporal, journal, sharing, protection);
+    return new Readiness(configuration, runbooks, temporal, journal, sharing, switches, protection);
   }
 }

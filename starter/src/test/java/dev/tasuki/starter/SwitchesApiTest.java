@@ -6,8 +6,14 @@ import static dev.tasuki.starter.StarterFixture.ERIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.record.Answer;
+import dev.tasuki.record.Person;
+import dev.tasuki.record.SwitchRecord;
+import dev.tasuki.record.SwitchScope;
 import dev.tasuki.switches.SwitchesWorkflow;
 import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -95,16 +101,35 @@ final class SwitchesApiTest {
   }
 
   @Test
-  void whatWasEndedInTemporalIsBegunAnewByTwoPeopleWithEverythingPaused() {
+  void withoutAJournalAnEndedRecordBeginsAgainPausedUntilTwoMembersResume() {
     turn(ALICE, PAUSE_A);
+    assertThat(shown().path("lost").asBoolean()).isFalse();
     starter.client.newUntypedWorkflowStub(SwitchesWorkflow.ID).terminate("by hand");
     assertThat(shown().path("lost").asBoolean()).isTrue();
-    refused(turn(ALICE, PAUSE_A), 503, "TSK432");
+    assertThat(shown().path("paused").findValuesAsText("by")).containsExactly("alice", "tasuki");
+    assertThat(turn(ALICE, PAUSE_A.replace("prod-a", "prod-b")).statusCode()).isEqualTo(200);
     assertThat(turn(ALICE, RESUME_ALL).body()).contains("a second person");
-    assertThat(shown().path("lost").asBoolean()).isFalse();
-    assertThat(shown().path("paused").path(0).path("by").asText()).isEqualTo("tasuki");
+    assertThat(shown().path("lost").asBoolean()).isTrue();
     refused(turn(ALICE, RESUME_ALL), 409, "TSK316");
     assertThat(turn(ERIN, RESUME_ALL).statusCode()).isEqualTo(200);
-    assertThat(shown().path("paused")).isEmpty();
+    assertThat(shown().path("lost").asBoolean()).isFalse();
+    assertThat(shown().path("paused").findValuesAsText("name")).containsExactly("prod-a", "prod-b");
+  }
+
+  @Test
+  void thePauseOfARunThatTemporalNoLongerHasCanBeResumed() {
+    String run = "node-replace:prod-a:abcdefgh23";
+    turn(ALICE, PAUSE_A);
+    SwitchRecord pause =
+        new SwitchRecord(
+            SwitchScope.RUN, run, true, new Person("erin", List.of()), "x", "c1", Instant.EPOCH);
+    starter
+        .client
+        .newUntypedWorkflowStub(SwitchesWorkflow.ID)
+        .update(SwitchesWorkflow.SWITCH, Answer.class, StarterFixture.KEYS.signer().sign(pause));
+    String resume = "{\"action\":\"resume\",\"run\":\"%s\"}".formatted(run);
+    refused(turn(DAVE, resume), 403, "TSK311");
+    assertThat(turn(ALICE, resume).statusCode()).isEqualTo(200);
+    assertThat(shown().path("paused").findValuesAsText("name")).containsExactly("prod-a");
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.attempt.SwitchWait;
 import dev.tasuki.attempt.SwitchWaits;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.switches.SwitchesState;
 import dev.tasuki.switches.SwitchesWorkflow;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowNotFoundException;
@@ -34,7 +35,7 @@ final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWaits> {
     try {
       client.newUntypedWorkflowStub(SwitchesWorkflow.ID).signal(SwitchesWorkflow.AWAIT, wait);
     } catch (WorkflowNotFoundException e) {
-      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, SwitchWatch.LOST, e);
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, SwitchesState.AWAY, e);
     }
     return new SwitchWaits(wait.run().workflowId());
   }

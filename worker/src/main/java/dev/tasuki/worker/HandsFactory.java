@@ -23,6 +23,7 @@ import dev.tasuki.hands.InstallationHands;
 import dev.tasuki.hands.ShippedHands;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.UsedIds;
+import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
@@ -51,6 +52,8 @@ import dev.tasuki.slack.SlackApi;
 import dev.tasuki.slack.SlackFailures;
 import dev.tasuki.slack.TellNotice;
 import dev.tasuki.slack.TellOfBreaker;
+import dev.tasuki.switchboard.SwitchboardCopies;
+import dev.tasuki.switches.recovery.SwitchesRecovery;
 import dev.tasuki.trust.Credentials;
 import dev.tasuki.trust.ReachableTargets;
 import dev.tasuki.trust.Trust;
@@ -146,12 +149,17 @@ final class HandsFactory {
   @Singleton
   @Bean(preDestroy = "close")
   SwitchWatch switches(
-      TasukiConfiguration configuration, Verifier verifier, WorkflowClient client) {
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Journal journal,
+      Verifier verifier,
+      WorkflowClient client) {
+    InstantSource clock = InstantSource.system();
+    SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
     return new SwitchWatch(
-        new TemporalSwitchboard(client),
+        new TemporalSwitchboard(new SwitchesRecovery(client, configuration, copies, clock)),
         new PauseMemory(verifier),
-        new FreezeCalendar(
-            List.copyOf(configuration.freezes().values()), verifier, InstantSource.system()),
+        new FreezeCalendar(List.copyOf(configuration.freezes().values()), verifier, clock),
         new StepTargets(configuration)::find,
         System::nanoTime);
   }

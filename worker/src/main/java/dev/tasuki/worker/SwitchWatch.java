@@ -4,6 +4,8 @@ import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.activity.Switches;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Frozen;
+import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.checkup.LostSwitches;
 import dev.tasuki.configuration.Freeze;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -27,10 +29,6 @@ import org.slf4j.LoggerFactory;
  * than 5 s, or when it would be refused, has it looked at anew.
  */
 final class SwitchWatch implements Switches, AutoCloseable {
-  static final String LOST =
-      "the workflow \"tasuki-switches\", which keeps what is paused, was ended in Temporal; nothing"
-          + " is changed until two people have said: tasuki resume --all";
-
   private static final Logger LOG = LoggerFactory.getLogger(SwitchWatch.class);
   private static final Duration EVERY = Duration.ofSeconds(2);
   private static final long OLDEST_NANOS = Duration.ofSeconds(5).toNanos();
@@ -51,7 +49,7 @@ final class SwitchWatch implements Switches, AutoCloseable {
    */
   private record Seen(Believed board, long from) {}
 
-  private record Believed(int revision, List<Pause> paused, List<Freeze> freezes) {}
+  private record Believed(int revision, boolean lost, List<Pause> paused, List<Freeze> freezes) {}
 
   /**
    * A watch that does not look by itself yet.
@@ -106,9 +104,15 @@ final class SwitchWatch implements Switches, AutoCloseable {
     }
     long from = nanos.getAsLong();
     Switchboard read = source.read();
-    Believed board = new Believed(read.revision(), memory.believe(read), freezes.all(read));
+    Believed board =
+        new Believed(read.revision(), read.lost(), memory.believe(read), freezes.all(read));
     seen = Optional.of(new Seen(board, from));
     return board;
+  }
+
+  /** For health: present while everything is paused after a loss. */
+  Optional<Diagnosis> warning() {
+    return seen.filter(known -> known.board().lost()).map(_ -> LostSwitches.WARNING);
   }
 
   /** All freezes, with those that are declared at this moment. */

@@ -8,8 +8,8 @@ interface SwitchboardSource {
   /**
    * The board as it is now, or a little later.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} where there is none any
-   *     more, {@code TEMPORAL_UNREACHABLE} where nobody answers
+   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} where it cannot be rebuilt
+   *     yet, {@code TEMPORAL_UNREACHABLE} where nobody answers
    */
   Switchboard read();
 }

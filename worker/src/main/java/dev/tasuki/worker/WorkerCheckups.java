@@ -43,6 +43,7 @@ final class WorkerCheckups {
   private final CheckupRounds needed;
   private final CheckupRounds missed;
   private final SharingWatch sharing;
+  private final SwitchWatch switches;
 
   WorkerCheckups(
       TasukiConfiguration configuration,
@@ -50,8 +51,10 @@ final class WorkerCheckups {
       Journal journal,
       ConfiguredClusters clusters,
       SharingWatch sharing,
+      SwitchWatch switches,
       HistoryProtection protection) {
     this.sharing = sharing;
+    this.switches = switches;
     Checkups checkups = new Checkups(LONGEST, Locale.ENGLISH);
     this.needed =
         new CheckupRounds(
@@ -92,7 +95,12 @@ final class WorkerCheckups {
 
   /** What some runs will miss. */
   Stream<Diagnosis> degraded() {
-    return Stream.concat(wrong(Condition.DEGRADED), sharing.differences().stream());
+    return Stream.concat(wrong(Condition.DEGRADED), watched().stream());
+  }
+
+  /** What is followed all the time, and needs no round of checks. */
+  private List<Diagnosis> watched() {
+    return Stream.concat(sharing.differences().stream(), switches.warning().stream()).toList();
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

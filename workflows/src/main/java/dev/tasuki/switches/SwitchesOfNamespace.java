@@ -219,6 +219,13 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   }
 
   @Override
+  public Answer restored(Restore restore) {
+    board = board.recovered(restore.beyond(), restore.incomplete(), now());
+    show();
+    return new Answer(true, "");
+  }
+
+  @Override
   public void await(SwitchWait wait) {
     if (!waiting.contains(wait.run())) {
       waiting.add(wait.run());

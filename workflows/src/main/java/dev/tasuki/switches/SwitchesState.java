@@ -10,7 +10,7 @@ import java.util.Optional;
  * What the switches carry on when their history becomes long.
  *
  * @param lost whether this is a new record in the place of one that was lost
- * @param board absent at the beginning
+ * @param board absent at the beginning, and where an earlier release replaced a lost record
  * @param waiting runs that want to be told, in the order in which they asked
  * @param liftedAt revision of the board at which something was resumed last
  * @param told what was said to the last clicks
@@ -21,6 +21,10 @@ public record SwitchesState(
     List<RunReference> waiting,
     int liftedAt,
     List<Told> told) {
+  /** What is said while the workflow does not run. */
+  public static final String AWAY =
+      "the workflow \"tasuki-switches\" does not run; a worker starts it again within seconds";
+
   public SwitchesState {
     waiting = List.copyOf(waiting);
     told = List.copyOf(told);
@@ -31,9 +35,9 @@ public record SwitchesState(
     return new SwitchesState(false, Optional.empty(), List.of(), 0, List.of());
   }
 
-  /** A record in the place of one that was lost: everything is paused. */
-  public static SwitchesState afterLoss() {
-    return new SwitchesState(true, Optional.empty(), List.of(), 0, List.of());
+  /** A record in the place of one that was lost. */
+  public static SwitchesState rebuilt(Switchboard board) {
+    return new SwitchesState(true, Optional.of(board), List.of(), board.revision(), List.of());
   }
 
   /** What was said to one click of one person. */

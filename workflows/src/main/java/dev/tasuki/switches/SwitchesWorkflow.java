@@ -13,11 +13,7 @@ import io.temporal.workflow.UpdateValidatorMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 
-/**
- * The switches of a namespace. A worker starts it where there has never been one. Where it was
- * ended by hand nothing is changed any more, until two people have resumed everything: the first of
- * them starts it anew.
- */
+/** The switches of a namespace. {@link dev.tasuki.switches.recovery.SwitchesRecovery} starts it. */
 @WorkflowInterface
 public interface SwitchesWorkflow {
   String TYPE = "tasuki-switches";
@@ -27,6 +23,7 @@ public interface SwitchesWorkflow {
 
   String SWITCH = "switch";
   String FREEZE = "freeze";
+  String RESTORED = "restored";
   String AWAIT = "await";
   String BOARD = "board";
 
@@ -54,6 +51,20 @@ public interface SwitchesWorkflow {
 
   @UpdateValidatorMethod(updateName = FREEZE)
   void checkFreeze(Signed<FreezeRecord> order);
+
+  /**
+   * The record was found to be older than what was in force.
+   *
+   * @param beyond the highest revision that is known to have been in force
+   * @param incomplete whether pauses or freezes may still be missing
+   */
+  record Restore(int beyond, boolean incomplete) {}
+
+  /** It can only stop more, so it needs no signature. */
+  @UpdateMethod(
+      name = RESTORED,
+      description = "The database was restored; may pause everything. Sent by a worker.")
+  Answer restored(Restore restore);
 
   /** A run that a switch has stopped wants to be told when one is on again. */
   @SignalMethod(

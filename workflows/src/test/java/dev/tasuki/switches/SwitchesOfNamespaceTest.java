@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -229,7 +230,7 @@ final class SwitchesOfNamespaceTest {
   void inThePlaceOfALostRecordEverythingIsPausedUntilTwoPeopleResumeIt() {
     switches.terminate("by hand");
     switches = stub(SwitchesWorkflow.TYPE, SwitchesWorkflow.ID);
-    switches.start(SwitchesState.afterLoss());
+    switches.start(new SwitchesState(true, Optional.empty(), List.of(), 0, List.of()));
     assertThat(paused().getFirst()).startsWith("everything is paused by tasuki since");
     send(order(SwitchScope.EVERYTHING, "", false, KEN));
     assertThat(paused()).hasSize(1);

@@ -14,6 +14,7 @@ import dev.tasuki.namespace.Namespace;
 import dev.tasuki.namespace.TemporalCheckup;
 import dev.tasuki.namespace.sharing.SharingWatch;
 import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.run.SwitchesWatch;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -44,6 +45,7 @@ public final class Readiness implements AutoCloseable {
   private final CheckupRounds store;
   private final CheckupRounds attributes;
   private final SharingWatch sharing;
+  private final SwitchesWatch switches;
 
   public Readiness(
       TasukiConfiguration configuration,
@@ -51,8 +53,10 @@ public final class Readiness implements AutoCloseable {
       WorkflowServiceStubs temporal,
       Journal journal,
       SharingWatch sharing,
+      SwitchesWatch switches,
       HistoryProtection protection) {
     this.sharing = sharing;
+    this.switches = switches;
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.temporal = temporal;
@@ -89,10 +93,7 @@ public final class Readiness implements AutoCloseable {
         missing,
         runbooks.bundleInForce(),
         runbooks.bundleRefused(),
-        Stream.of(
-                wrong(Condition.DEGRADED),
-                sharing.differences().stream(),
-                runbooks.leftOut().stream())
+        Stream.of(wrong(Condition.DEGRADED), watched().stream(), runbooks.leftOut().stream())
             .flatMap(Function.identity())
             .map(Diagnosis::line)
             .toList());
@@ -112,8 +113,12 @@ public final class Readiness implements AutoCloseable {
 
   /** What the last checks found; this asks nobody. */
   Stream<Diagnosis> problems() {
-    return Stream.of(store.wrong(), attributes.wrong(), sharing.differences())
-        .flatMap(List::stream);
+    return Stream.of(store.wrong(), attributes.wrong(), watched()).flatMap(List::stream);
+  }
+
+  /** What is followed all the time, and needs no round of checks. */
+  private List<Diagnosis> watched() {
+    return Stream.concat(sharing.differences().stream(), switches.warning().stream()).toList();
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

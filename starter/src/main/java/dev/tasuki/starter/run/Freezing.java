@@ -162,7 +162,7 @@ public final class Freezing {
 
   /** Goes by the freeze as it was declared, whatever has become of its names in tasuki.yml. */
   private void checkLift(FreezeRecord order) {
-    Switchboard board = switches.now();
+    Switchboard board = switches.board();
     Optional<Signed<FreezeRecord>> declared = board.freeze(order.name());
     if (declared.isPresent()) {
       rights.checkLift(order.person(), declared.get().body());

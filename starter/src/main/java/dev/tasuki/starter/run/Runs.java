@@ -248,7 +248,8 @@ public final class Runs {
     viewers.check(person, id);
     RunView view;
     try {
-      view = RunLocks.live(temporal.view(id), temporal);
+      // The lock may have had another holder when the run asked for it.
+      view = viewers.view(person, RunLocks.live(viewers.view(person, temporal.view(id)), temporal));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NO_WORKER) {
         throw e;

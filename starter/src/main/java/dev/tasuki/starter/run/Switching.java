@@ -3,13 +3,13 @@ package dev.tasuki.starter.run;
 import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.api.SwitchesAnswer;
 import dev.tasuki.configuration.Verb;
+import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
 import dev.tasuki.signature.Signer;
@@ -61,15 +61,8 @@ public final class Switching {
 
   /** What is paused. */
   public SwitchesAnswer shown() {
-    return switch (switches.stand()) {
-      case OPEN -> shown(false, switches.board());
-      case NONE -> shown(false, Switchboard.empty(clock.instant()));
-      case LOST -> shown(true, Switchboard.afterLoss(clock.instant()));
-    };
-  }
-
-  private SwitchesAnswer shown(boolean lost, Switchboard board) {
-    return new SwitchesAnswer(lost, board.paused(), freezing.shown(board.freezes()));
+    Switchboard board = switches.board();
+    return new SwitchesAnswer(board.lost(), board.paused(), freezing.shown(board.freezes()));
   }
 
   /**
@@ -82,7 +75,10 @@ public final class Switching {
       Decisions.checkClick(request.clickId());
       boolean pause = pauses(request.action());
       SwitchRecord order = order(person, request, pause);
-      Answer answer = send(signer.sign(order), order);
+      switches.ready();
+      Answer answer =
+          temporal.update(
+              SwitchesWorkflow.ID, SwitchesWorkflow.SWITCH, order.clickId(), signer.sign(order));
       if (!pause && order.scope() == SwitchScope.EVERYTHING) {
         // Those that waited with a record that was lost would hear of nothing.
         index.paused().forEach(this::wake);
@@ -123,6 +119,11 @@ public final class Switching {
           RunbookError.USAGE_WRONG,
           "name what is to be paused or resumed: one of run, target and everything");
     }
+    if (!pause && request.run().filter(this::pausedAndGone).isPresent()) {
+      String run = request.run().get();
+      rights.check(person, List.of(run.split(":", -1)[1]), List.of());
+      return order(SwitchScope.RUN, run, person, request, false);
+    }
     if (request.run().isPresent()) {
       String run = index.find(request.run().get(), one -> one.visibleTo(person, allowances));
       checkRun(person, run, pause);
@@ -153,6 +154,14 @@ public final class Switching {
         clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
 
+  /** A pause outlives its run: past retention, or after a lost database. */
+  private boolean pausedAndGone(String run) {
+    return RunIds.isWhole(run)
+        && temporal.presence(run) == Runs.Presence.NONE
+        && !RestrictedIds.areIn(run)
+        && switches.board().pause(SwitchScope.RUN, run).isPresent();
+  }
+
   private void checkRun(Person person, String run, boolean pause) {
     TemporalRuns.Known known = temporal.known(person, run);
     boolean reads =
@@ -176,15 +185,5 @@ public final class Switching {
               .formatted(Bounded.line(name, 100), targets.names()));
     }
     rights.check(person, List.of(name), List.of());
-  }
-
-  private Answer send(Signed<SwitchRecord> signed, SwitchRecord order) {
-    boolean anew = !order.paused() && order.scope() == SwitchScope.EVERYTHING;
-    if (anew && switches.stand() == TemporalSwitches.Stand.LOST) {
-      switches.beginAnew();
-    } else {
-      switches.ready();
-    }
-    return temporal.update(SwitchesWorkflow.ID, SwitchesWorkflow.SWITCH, order.clickId(), signed);
   }
 }

@@ -1,110 +1,41 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.switchboard.Switchboard;
-import dev.tasuki.switches.SwitchesState;
 import dev.tasuki.switches.SwitchesWorkflow;
-import dev.tasuki.workflow.TaskQueues;
-import io.temporal.api.enums.v1.WorkflowExecutionStatus;
-import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
-import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowExecutionAlreadyStarted;
-import io.temporal.client.WorkflowOptions;
+import dev.tasuki.switches.recovery.SwitchesRecovery;
+import java.time.Instant;
+import java.util.Optional;
 
-/** The record of what is paused, in Temporal. */
+/** The record of what is paused, in Temporal, with failures as the starter reports them. */
 public final class TemporalSwitches {
-  private static final String LOST_WORDS =
-      "the workflow \"tasuki-switches\", which keeps what is paused, was ended in Temporal, so that"
-          + " nothing is changed anyway; two people begin it anew by: tasuki resume --all";
+  private final SwitchesRecovery recovery;
 
-  private final WorkflowClient client;
-  private final TemporalRuns temporal;
-
-  public TemporalSwitches(WorkflowClient client, TemporalRuns temporal) {
-    this.client = client;
-    this.temporal = temporal;
-  }
-
-  /** How the record stands. */
-  enum Stand {
-    OPEN,
-    /** There has never been one. */
-    NONE,
-    /** It was ended by hand. */
-    LOST
-  }
-
-  Stand stand() {
-    try {
-      return temporal.describe(SwitchesWorkflow.ID).getStatus()
-              == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-          ? Stand.OPEN
-          : Stand.LOST;
-    } catch (RunbookException e) {
-      if (e.error() == RunbookError.RUN_UNKNOWN) {
-        return Stand.NONE;
-      }
-      throw e;
-    }
+  public TemporalSwitches(SwitchesRecovery recovery) {
+    this.recovery = recovery;
   }
 
   Switchboard board() {
     try {
-      return client
-          .newUntypedWorkflowStub(SwitchesWorkflow.ID)
-          .query(SwitchesWorkflow.BOARD, Switchboard.class);
+      return recovery.board();
     } catch (RuntimeException e) {
       throw TemporalFailures.ofWorker(
           e, SwitchesWorkflow.ID, "no worker answers for what is paused");
     }
   }
 
-  /** The board of a record that is there. */
-  Switchboard now() {
-    ready();
-    return board();
-  }
-
-  /**
-   * Sees that there is a record.
-   *
-   * @throws RunbookException {@code SWITCHES_UNKNOWN} where it was ended by hand
-   */
+  /** Sees that the workflow runs; call it before an order is signed, and so journalled. */
   void ready() {
-    switch (stand()) {
-      case OPEN -> {}
-      case NONE -> begin();
-      case LOST -> throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, LOST_WORDS);
+    try {
+      recovery.ensureOpen();
+    } catch (RuntimeException e) {
+      throw TemporalFailures.ofServer(e, SwitchesWorkflow.ID);
     }
   }
 
-  /** As a worker does in a new namespace. */
-  void begin() {
-    start(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE, SwitchesState.first());
-  }
-
-  /** In the place of one that was ended: with everything paused. */
-  void beginAnew() {
-    start(
-        WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE, SwitchesState.afterLoss());
-  }
-
-  private void start(WorkflowIdReusePolicy policy, SwitchesState state) {
+  /** When the execution that runs now began; empty if none runs. */
+  Optional<Instant> started() {
     try {
-      client
-          .newUntypedWorkflowStub(
-              SwitchesWorkflow.TYPE,
-              WorkflowOptions.newBuilder()
-                  .setWorkflowId(SwitchesWorkflow.ID)
-                  .setTaskQueue(TaskQueues.DEFAULT)
-                  .setWorkflowIdReusePolicy(policy)
-                  .setStaticSummary("Switches: what people have paused")
-                  .build())
-          .start(state);
-    } catch (WorkflowExecutionAlreadyStarted e) {
-      // Somebody else was first: the order goes to that one.
-      return;
+      return recovery.started();
     } catch (RuntimeException e) {
       throw TemporalFailures.ofServer(e, SwitchesWorkflow.ID);
     }

@@ -710,7 +710,7 @@ components:
     SwitchesAnswer:
       type: object
       properties:
-        lost: { type: boolean, description: "The record was ended in Temporal; nothing is changed until two people resume everything." }
+        lost: { type: boolean, description: "Temporal lost the record, and it could not be rebuilt completely; nothing is changed until two members resume everything." }
         paused:
           type: array
           items:

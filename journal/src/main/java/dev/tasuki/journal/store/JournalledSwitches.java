@@ -1,0 +1,138 @@
+package dev.tasuki.journal.store;
+
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.chain.VerifiedEntries;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.FreezeRecord;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.SwitchRecord;
+import dev.tasuki.switchboard.OrderReplay;
+import dev.tasuki.switchboard.Switchboard;
+import dev.tasuki.switchboard.SwitchboardCopies;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The board of pauses and freezes in the journal. Orders are written there before they are sent, so
+ * only a copy of the board says which of them counted.
+ */
+public final class JournalledSwitches implements SwitchboardCopies {
+  private static final String KIND = "switches";
+  private static final String COMMAND = "command";
+  private static final String BOARD = "board";
+
+  /** Workers may write their copies out of order; the latest is among so many. */
+  private static final int LAST_COPIES = 10;
+
+  /** An order that was signed this long before a copy may have counted after it. */
+  private static final Duration ON_ITS_WAY = Duration.ofMinutes(2);
+
+  private final JournalSettings settings;
+  private final Secrets secrets;
+  private final Journal journal;
+  private final InstantSource clock;
+
+  private JournalledSwitches(
+      JournalSettings settings, Secrets secrets, Journal journal, InstantSource clock) {
+    this.settings = settings;
+    this.secrets = secrets;
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  /** In the journal that tasuki.yml names, if it names one. */
+  public static SwitchboardCopies of(
+      TasukiConfiguration configuration, Secrets secrets, Journal journal, InstantSource clock) {
+    return configuration
+        .journal()
+        .<SwitchboardCopies>map(at -> new JournalledSwitches(at, secrets, journal, clock))
+        .orElse(NONE);
+  }
+
+  @Override
+  public void keep(Switchboard board) {
+    String text = Integer.toString(board.revision());
+    journal.keep(
+        JournalEntry.of(KIND, clock.instant(), "", text, Map.of(BOARD, board))
+            .once(Json.digest(board)));
+  }
+
+  @Override
+  public Copy read() {
+    // A store that is known to be away would keep the caller for all its time limits.
+    Optional<String> away = journal.trouble();
+    if (away.isPresent()) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + away.get());
+    }
+    try (JournalStore store = Journals.store(settings.location(), secrets)) {
+      return read(store);
+    } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + e, e);
+    }
+  }
+
+  private Copy read(JournalStore store) throws IOException {
+    List<JournalRow> rows =
+        new JournalSearch(Instant.EPOCH, Instant.MAX, List.of(KIND, COMMAND), "", "", "", "")
+            .in(store)
+            .toList();
+    Stream<JournalRow> newest = rows.reversed().stream().filter(row -> row.kind().equals(KIND));
+    List<JournalEntry> copies = entries(store, newest.limit(LAST_COPIES)).toList();
+    List<Switchboard> boards = copies.stream().map(JournalledSwitches::board).toList();
+    Optional<JournalEntry> copy =
+        copies.stream().max(Comparator.comparingInt(entry -> board(entry).revision()));
+    Instant since = copy.map(entry -> entry.at().minus(ON_ITS_WAY)).orElse(Instant.EPOCH);
+    Stream<JournalRow> commands =
+        rows.stream().filter(row -> row.kind().equals(COMMAND) && !row.at().isBefore(since));
+    return new Copy(
+        copy.map(JournalledSwitches::board),
+        entries(store, commands)
+            .flatMap(entry -> order(entry).stream())
+            .filter(order -> copy.isEmpty() || OrderReplay.stops(order))
+            .filter(order -> boards.stream().noneMatch(board -> OrderReplay.settled(board, order)))
+            .toList());
+  }
+
+  private Stream<JournalEntry> entries(JournalStore store, Stream<JournalRow> rows) {
+    return VerifiedEntries.of(store, rows.toList(), settings.verifying().values());
+  }
+
+  private static Switchboard board(JournalEntry entry) {
+    return Json.convert(entry.details().getOrDefault(BOARD, ""), Switchboard.class);
+  }
+
+  private static Optional<Signed<?>> order(JournalEntry entry) {
+    Object signed = entry.details().getOrDefault("signed", "");
+    Object type = entry.details().get("type");
+    if (SwitchRecord.class.getSimpleName().equals(type)) {
+      return Optional.of(Json.convert(Map.of("signed", signed), SwitchOrder.class).signed());
+    }
+    if (FreezeRecord.class.getSimpleName().equals(type)) {
+      return Optional.of(Json.convert(Map.of("signed", signed), FreezeOrder.class).signed());
+    }
+    return Optional.empty();
+  }
+
+  private record SwitchOrder(Signed<SwitchRecord> signed) {}
+
+  private record FreezeOrder(Signed<FreezeRecord> signed) {}
+}
