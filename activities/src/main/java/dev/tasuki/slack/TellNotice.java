@@ -10,6 +10,7 @@ import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.message.Messages;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.problem.ErrorText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,11 +101,7 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
 
   private SlackMessage report(String title, Notice notice) {
     List<Block> blocks = new ArrayList<>(List.of(Block.Section.of(title)));
-    notice
-        .why()
-        .lines()
-        .filter(line -> !line.isBlank())
-        .limit(MOST_LINES)
+    ShortList.of(notice.why().lines().filter(line -> !line.isBlank()).toList(), MOST_LINES)
         .forEach(line -> blocks.add(Block.Section.of(SlackText.line(line, 500))));
     blocks.add(
         Block.Context.of(
