@@ -1,0 +1,143 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incident.IncidentRun;
+import dev.tasuki.incident.IncidentView;
+import dev.tasuki.json.Json;
+import dev.tasuki.record.Mode;
+import dev.tasuki.run.RunView;
+import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.SlackStandIn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A person starts the triage of a cluster that has a node that is not ready, and no CoreDNS. */
+@Timeout(300)
+final class TriageDiagnosesIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir private static Path folder;
+  @AutoClose private static Sandbox sandbox;
+  private static DemoPerson hanako;
+  private static String incident;
+
+  @BeforeAll
+  static void triage() throws IOException {
+    sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+    sandbox.configure(
+        yaml ->
+            yaml.replace(
+                "[node-replace]",
+                "[node-replace, cluster-dns-recover, incident-initial-response]"));
+    sandbox.startApplications();
+    hanako = sandbox.person("hanako");
+    sandbox
+        .kubernetes()
+        .nodeReady(sandbox.kubernetes().nodes().getLast().at("/metadata/name").asText(), false);
+    Cli cli = new Cli(sandbox, "hanako");
+    String opened =
+        cli.say(
+            "incident",
+            "open",
+            "Lookups fail",
+            "--severity",
+            "sev3",
+            "--target",
+            sandbox.clusterName());
+    incident =
+        Pattern.compile("INC-[0-9-]+")
+            .matcher(opened)
+            .results()
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(opened))
+            .group();
+    assertThat(
+            cli.say(
+                "start",
+                "incident-initial-response",
+                "--mode",
+                "execute",
+                "--incident",
+                incident,
+                "--yes",
+                "--reason",
+                "triage",
+                "--target",
+                sandbox.clusterName(),
+                "-p",
+                "summary=CoreDNS is down and DNS lookups time out"))
+        .doesNotContain("tasuki: ");
+  }
+
+  private static IncidentView incident() {
+    return Json.read(
+        sandbox.api().get("/api/v1/incidents/" + incident, hanako).body(), IncidentView.class);
+  }
+
+  private static <T> T await(Supplier<Optional<T>> look) {
+    assertThat(Await.until(PATIENCE, () -> look.get().isPresent()))
+        .as(() -> incident().runs().toString())
+        .isTrue();
+    return look.get().orElseThrow();
+  }
+
+  private static IncidentRun run(String runbook, Predicate<IncidentRun> wanted) {
+    return await(
+        () ->
+            incident().runs().stream()
+                .filter(it -> it.runbook().equals(runbook))
+                .filter(wanted)
+                .findFirst());
+  }
+
+  @Test
+  void aDiagnosisWhoseObjectIsMissingEndsWithTheCauseAndBlocksNothing() {
+    IncidentRun dns = run("cluster-dns-recover", it -> !it.open() || !it.waits().isEmpty());
+    assertThat(dns.now()).startsWith("failed: The diagnosis could not check").contains("coredns");
+    assertThat(incident().obstacles()).noneMatch(it -> it.run().equals(dns.id()));
+  }
+
+  @Test
+  void theExecutionOfADiagnosisWaitsAsLongAsTheRunbookSaysAndNamesTheIncident()
+      throws InterruptedException {
+    String diagnosis = run("node-replace", it -> !it.open()).id();
+    assertThat(sandbox.api().run(diagnosis, hanako).view().parameters())
+        .containsEntry("patience", "PT5S");
+    SlackStandIn slack = sandbox.slack().standIn();
+    ChannelMessage offer =
+        await(
+            () ->
+                slack.messages(incident().channel()).stream()
+                    .filter(
+                        it ->
+                            Stream.of(diagnosis, RunButtons.EXECUTE)
+                                .allMatch(Json.write(it.blocks())::contains))
+                    .findFirst());
+    slack.clickAs(hanako.slackUser(), offer.ts(), RunButtons.EXECUTE);
+    var _ = await(() -> slack.modal(hanako.slackUser()).filter(it -> it.json().has("submit")));
+    slack.submit(hanako.slackUser(), sandbox.clusterName());
+
+    String id = run("node-replace", it -> it.mode().equals(Mode.EXECUTE.word())).id();
+    RunView execution = sandbox.api().run(id, hanako).view();
+    assertThat(execution.parameters()).containsEntry("patience", "PT5M");
+    assertThat(execution.reason()).isEqualTo(incident + ": Lookups fail");
+  }
+}
