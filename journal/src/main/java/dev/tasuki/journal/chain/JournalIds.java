@@ -2,7 +2,6 @@ package dev.tasuki.journal.chain;
 
 import dev.tasuki.incident.IncidentIds;
 import dev.tasuki.journal.IncidentEntries;
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.RunEntries;
 import dev.tasuki.journal.UsedIds;
 import java.io.IOException;
@@ -131,7 +130,7 @@ public final class JournalIds implements UsedIds {
       if (!failing && !reader.isShutdown()) {
         LOG.warn(
             "the ids in the journal cannot be read, so one that Temporal has lost may be used again: {}",
-            JournalEntry.line(e.toString()));
+            StoreFailures.text(e));
       }
       failing = true;
     }
