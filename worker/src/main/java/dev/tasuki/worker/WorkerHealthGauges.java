@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 
 /** Exports what the worker's health reports. */
 @Context
-final class HealthGauges {
-  HealthGauges(TasukiConfiguration configuration, WorkerCheckups checkups, MeterRegistry meters) {
+final class WorkerHealthGauges {
+  WorkerHealthGauges(
+      TasukiConfiguration configuration, WorkerCheckups checkups, MeterRegistry meters) {
     HealthMetric metric =
         new HealthMetric(
             configuration.clusters().keySet(),
