@@ -60,7 +60,7 @@ class SwitchCommandsTest {
         .contains("everything", "ken", "fire", "./tasuki resume --all (resumed by chie");
     assertThat(run.out).contains("year-end", "production", "a until b", "@chiefs", "tasuki.yml");
     starter.answer("GET /api/v1/switches", 200, new SwitchesAnswer(true, List.of(), List.of()));
-    assertThat(starter.run("freezes").out).contains("ended in Temporal");
+    assertThat(starter.run("freezes").out).contains("may be missing from this list");
   }
 
   @Test

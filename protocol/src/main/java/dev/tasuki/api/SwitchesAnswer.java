@@ -7,7 +7,7 @@ import java.util.List;
  * {@code GET /api/v1/switches}.
  *
  * @param freezes of {@code tasuki.yml}, and those that were declared
- * @param lost whether the record of them was ended in Temporal, so that nothing is changed
+ * @param lost whether everything is paused since the record of them was lost in Temporal
  */
 public record SwitchesAnswer(boolean lost, List<Pause> paused, List<FreezeView> freezes) {
   public SwitchesAnswer {

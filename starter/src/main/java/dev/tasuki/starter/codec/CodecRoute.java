@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.tasuki.history.HistoryProtection;
-import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.problem.RunbookError;
@@ -13,6 +12,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
 import dev.tasuki.starter.api.ApiAuthentication;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -43,13 +43,21 @@ final class CodecRoute {
 
   private final HistoryProtection protection;
   private final Runs runs;
+  private final RunViewers viewers;
   private final Journal journal;
   private final Audit audit;
   private final Clock clock;
 
-  CodecRoute(HistoryProtection protection, Runs runs, Journal journal, Audit audit, Clock clock) {
+  CodecRoute(
+      HistoryProtection protection,
+      Runs runs,
+      RunViewers viewers,
+      Journal journal,
+      Audit audit,
+      Clock clock) {
     this.protection = protection;
     this.runs = runs;
+    this.viewers = viewers;
     this.journal = journal;
     this.audit = audit;
     this.clock = clock;
@@ -71,9 +79,7 @@ final class CodecRoute {
           && admitted.computeIfAbsent(hidden.get().workflow(), run -> admit(person, run))) {
         Payload open = hidden.get().open().get();
         bytes += open.getSerializedSize();
-        // Locks and switches are everybody's, and hold the names of restricted runs too.
-        if (RestrictedIds.areIn(hidden.get().workflow())
-            || !RestrictedIds.areIn(open.getData().toStringUtf8())) {
+        if (viewers.mayRead(person, hidden.get().workflow(), open.getData().toStringUtf8())) {
           values.setPayloads(i, open);
         }
       }

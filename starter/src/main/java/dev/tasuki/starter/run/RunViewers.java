@@ -3,9 +3,11 @@ package dev.tasuki.starter.run;
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.LockSummary.Standing;
 import dev.tasuki.api.SwitchesAnswer;
+import dev.tasuki.breaker.BreakerWorkflow;
 import dev.tasuki.coordination.IncidentRegister;
 import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.json.Json;
+import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -16,6 +18,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.run.RunView;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.storm.Breaker;
+import dev.tasuki.switches.SwitchesWorkflow;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +128,17 @@ public final class RunViewers {
       }
     }
     return shown;
+  }
+
+  /** Whether a value of a history is about no run that is hidden from its reader. */
+  public boolean mayRead(Person person, String workflow, String value) {
+    if (!RestrictedIds.areIn(workflow) && RestrictedIds.areIn(value)) {
+      return false;
+    }
+    // Locks, breakers and switches are everybody's, and name the runs of all.
+    return Stream.of(SwitchesWorkflow.TYPE, LockWorkflow.TYPE, BreakerWorkflow.TYPE)
+            .noneMatch(workflow::startsWith)
+        || text(person, value).equals(value);
   }
 
   private String text(Person person, String text) {

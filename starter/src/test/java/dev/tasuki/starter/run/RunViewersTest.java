@@ -8,6 +8,8 @@ import dev.tasuki.api.LockSummary.Standing;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.Journal;
+import dev.tasuki.json.Json;
+import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -17,6 +19,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.switches.SwitchesWorkflow;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.io.IOException;
@@ -78,6 +81,14 @@ final class RunViewersTest {
                       throw new RunbookException(RunbookError.LOCK_KEPT, why);
                     }))
         .hasMessage("- works under it, and " + OWN + " waits for -.");
+  }
+
+  @Test
+  void theSharedHistoriesShowNoValueThatNamesAHiddenRun() {
+    assertThat(viewers.mayRead(DAI, SwitchesWorkflow.ID, Json.write(OWN))).isTrue();
+    assertThat(viewers.mayRead(DAI, SwitchesWorkflow.ID, Json.write(OTHER))).isFalse();
+    assertThat(viewers.mayRead(DAI, LockWorkflow.idOf("prod-a/n1"), Json.write(OTHER))).isFalse();
+    assertThat(viewers.mayRead(DAI, OWN, Json.write(RESTRICTED))).isFalse();
   }
 
   @Test
