@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.NeedsAControlPlane;
-import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.e2e.documents.MarkdownPage;
+import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.installation.Ports;
 import dev.tasuki.installation.Release;
 import dev.tasuki.json.Json;
@@ -12,20 +14,21 @@ import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,21 +37,31 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each step of the page does what the page says, down to the change and its evidence. */
 @ExtendWith(NeedsAControlPlane.class)
 @Timeout(900)
-@OnlyInKillMatrix
 final class InstallIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
-  private static final Pattern TOKEN = Pattern.compile("^tsk_\\S+$", Pattern.MULTILINE);
-  private static final Pattern HASH = Pattern.compile("- (\\{ hash: .+ \\})");
-  private static final Path HOME =
-      Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
+  private static final String CONFIGURATION = "/etc/tasuki/tasuki.yml";
+
+  private final MarkdownPage page = MarkdownPage.of("docs/install.md");
+  private final int starterPort = Ports.free();
+  private final int starterManagement = Ports.free();
+  private final int workerManagement = Ports.free();
 
   @TempDir Path folder;
+  private Machine machine;
+
+  @BeforeEach
+  void provideAMachine() throws IOException {
+    machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    machine.called("localhost:8080", "localhost:" + starterPort);
+    machine.called("localhost:9090", "localhost:" + starterManagement);
+    machine.called("localhost:9091", "localhost:" + workerManagement);
+    machine.variable("TASUKI_SERVER", "http://localhost:" + starterPort);
+  }
 
   @Test
-  void fromTheArchiveToTheFirstApprovedChange() throws IOException {
-    ToolsCache tools = new ToolsCache(HOME, System.getenv(), _ -> {}, Locale.ENGLISH);
-    KubernetesPrograms programs = tools.fetchKubernetes();
-    Path temporal = tools.fetch().temporal();
+  void fromTheArchiveToAnApprovedChangeAndItsVerifiedEvidence() throws IOException {
+    KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
+    Path temporal = OtherPrograms.fetch(ToolsCache::fetch).temporal();
     Path others = Files.createDirectory(folder.resolve("others"));
     TemporalServer.Options server =
         new TemporalServer.Options(
@@ -60,147 +73,208 @@ final class InstallIT {
             0);
     try (ControlPlane cluster = ControlPlane.start(programs, others.resolve("cluster"));
         ChildProcess _ = TemporalServer.startBare(server)) {
-      Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
-      machine.program("kubectl", programs.kubectl());
-      machine.program("temporal", temporal);
       var _ = cluster.nodes("node-", 1);
-      follow(new InstallPage(HOME), machine, cluster, server.address());
-    }
-  }
+      machine.administer(cluster, programs.kubectl());
+      machine.program("temporal", temporal);
+      machine.called("temporal.example.com:7233", server.address());
+      machine.handOver();
+      machine.type(
+          """
+          kubectl create namespace shop
+          kubectl --namespace shop create deployment api --image=registry.example/api:1
+          """);
 
-  private static void follow(
-      InstallPage page, Machine machine, ControlPlane cluster, String temporal) throws IOException {
-    int starter = Ports.free();
-    int starterManagement = Ports.free();
-    int workerManagement = Ports.free();
-    machine.called("VERSION", Release.VERSION);
-    machine.called("temporal.example.com:7233", temporal);
-    machine.called("localhost:8080", "localhost:" + starter);
-    machine.called("localhost:9090", "localhost:" + starterManagement);
-    machine.called("localhost:9091", "localhost:" + workerManagement);
-    machine.variable("TASUKI_SERVER", "http://localhost:" + starter);
-    machine.variable("KUBECONFIG", machine.file("/home/kubeconfig").toString());
-    String archive = "tasuki-" + Release.VERSION + ".tar.gz";
-    Files.copy(
-        HOME.resolve("dist/target").resolve(archive), machine.file("/home").resolve(archive));
-    Files.writeString(machine.file("/home/kubeconfig"), cluster.admin().kubeconfig("admin"));
-    machine.handOver();
-    machine.type(
-        """
-        kubectl create namespace shop
-        kubectl --namespace shop create deployment api --image=registry.example/api:1
-        """);
-
-    // 1 and 2: unpack, and describe the systems.
-    assertThat(type(machine, page, 1)).contains("tasuki " + Release.VERSION);
-    machine.type(page.blocks(2, "sh").getFirst());
-    Path configuration = machine.file("/etc/tasuki/tasuki.yml");
-    Files.writeString(
-        configuration,
-        machine.here(page.blocks(2, "yaml").getFirst())
-            + "starter: { port: %d, management-port: %d }\nworker: { management-port: %d }\n"
-                .formatted(starter, starterManagement, workerManagement));
-    assertThat(machine.type(page.blocks(2, "sh").getLast())).contains("no problems");
-
-    // 3 and 4: identities on the cluster, and what Temporal needs.
-    assertThat(type(machine, page, 3)).contains("Context \"changes\" created.");
-    machine.handOver();
-    assertThat(type(machine, page, 4)).contains("added TasukiTags");
-    Files.writeString(
-        configuration,
-        Files.readString(machine.file("/etc/tasuki/secrets/starter.key.yml")),
-        StandardOpenOption.APPEND);
-
-    // 5: tokens.
-    for (String line : page.blocks(5, "sh").getFirst().lines().toList()) {
-      String said = machine.type(line);
-      Matcher hash = HASH.matcher(said);
-      if (hash.find()) {
-        String person = line.replaceFirst(".* new (\\w+) .*", "$1");
-        Files.writeString(
-            configuration,
-            Files.readString(configuration)
-                .replace(person + ": {}", person + ": { tokens: [" + hash.group(1) + "] }"));
-        Matcher token = TOKEN.matcher(said);
-        assertThat(token.find()).as("the token of %s", person).isTrue();
-        machine.variable("TASUKI_TOKEN", token.group());
+      unpackAndDescribe();
+      makeIdentitiesAndKeys();
+      String outsider = makeTokens();
+      assertSeen(6, typeStep(6), "All is well.");
+      machine.type(commands(7).getFirst().replaceAll("(?m)^curl.*$", ""));
+      try (ChildProcess worker = machine.service("worker");
+          ChildProcess starter = machine.service("starter")) {
+        worker.awaitReady(PATIENCE, ready(workerManagement));
+        starter.awaitReady(PATIENCE, ready(starterManagement));
+        assertHealthAsShown();
+        String run = sendAlert();
+        assertCannotAbort(outsider, run);
+        approve(run);
+        exportEvidence(run);
       }
-    }
-
-    // 6 and 7: the doctor, and the services.
-    assertThat(type(machine, page, 6)).endsWith("All is well.\n");
-    machine.type(page.blocks(7, "sh").getFirst().replaceAll("(?m)^curl.*$", ""));
-    try (ChildProcess worker = machine.service("worker");
-        ChildProcess starting = machine.service("starter")) {
-      worker.awaitReady(PATIENCE, ready(workerManagement));
-      starting.awaitReady(PATIENCE, ready(starterManagement));
-      approve(page, machine);
+      enableMoreRunbooks();
     }
   }
 
-  /** 9 to 11: an alert, its approval, the change, and the evidence. */
-  private static void approve(InstallPage page, Machine machine) throws IOException {
-    String answer = type(machine, page, 9);
-    assertThat(answer).contains("202 Accepted");
-    String run =
-        Json.mapper()
-            .readTree(answer.substring(answer.indexOf("{\"")))
-            .findValuesAsText("id")
-            .stream()
-            .filter(id -> id.startsWith("restart-deployment:"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(Await.until(PATIENCE, () -> !show(machine, run).at("/questions/0").isMissingNode()))
-        .as("it asks")
+  /** Steps 1 and 2. */
+  private void unpackAndDescribe() throws IOException {
+    assertThat(typeStep(1)).contains("tasuki " + Release.VERSION);
+    machine.type(commands(2).getFirst());
+    Files.writeString(
+        machine.file(CONFIGURATION),
+        machine.here(step(2).blocks("yaml").getFirst())
+            + "starter: { port: %d, management-port: %d }\nworker: { management-port: %d }\n"
+                .formatted(starterPort, starterManagement, workerManagement));
+    assertSeen(2, machine.type(commands(2).getLast()), "no problems");
+  }
+
+  /** Steps 3 and 4. */
+  private void makeIdentitiesAndKeys() throws IOException {
+    machine.type(ShownConfiguration.SERVICE_ACCOUNTS.text());
+    assertSeen(3, machine.type(commands(3).getLast()), "Context \"changes\" created.");
+    machine.handOver();
+    String printed = typeStep(4);
+    assertThat(printed).contains("added TasukiTags");
+    String keys = found("(?m)^(keys:\n(?: .*\n)+)", printed);
+    String journal = found("(?m)^(journal:\n(?: .*\n)+)", printed);
+    String store = machine.here(step(4).blocks("yaml").getFirst()).replace("journal:\n", journal);
+    configure(text -> text + keys + store);
+    machine.called("PUBLIC_KEY", found("public: \"(.+)\"", journal));
+  }
+
+  /** Step 5; from here on ben types. Returns the token of a further member, who is in no group. */
+  private String makeTokens() throws IOException {
+    List<String> lines = commands(5).getFirst().lines().toList();
+    var _ = tokenOf("aiko", lines.get(0));
+    machine.variable("TASUKI_TOKEN", tokenOf("ben", lines.get(1)));
+    machine.type(lines.get(2));
+    configure(text -> text.replace("members: {", "members: { chie: {},"));
+    return tokenOf("chie", lines.get(1).replace("ben", "chie"));
+  }
+
+  private String tokenOf(String person, String command) throws IOException {
+    String printed = machine.type(command);
+    String hash = found("- (\\{ hash: .+ \\})", printed);
+    configure(text -> text.replace(person + ": {}", person + ": { tokens: [" + hash + "] }"));
+    return found("(?m)^(tsk_\\S+)$", printed);
+  }
+
+  /** Step 7. */
+  private void assertHealthAsShown() {
+    String answers = machine.type(found("(?m)^(curl.*)$", commands(7).getFirst()));
+    assertThat(answers)
+        .containsSubsequence(
+            step(7).codeSpans().stream().filter(span -> span.startsWith("\"status\"")).toList());
+  }
+
+  /** Step 9. */
+  private String sendAlert() {
+    String answer = typeStep(9);
+    assertSeen(9, answer, "202 Accepted");
+    List<String> runs =
+        Json.read(answer.substring(answer.indexOf("{\"")), JsonNode.class).findValuesAsText("id");
+    assertThat(runs).singleElement().asString().startsWith("restart-deployment:staging:");
+    String run = runs.getFirst();
+    assertThat(Await.until(PATIENCE, () -> !show(run).at("/questions/0").isMissingNode()))
+        .as("it asks for approval")
         .isTrue();
     assertThat(machine.type("tasuki runs")).contains("waiting");
-    assertThat(restarts(machine)).isEmpty();
+    return run;
+  }
 
-    JsonNode question = show(machine, run).at("/questions/0");
-    machine.type("tasuki approve %s --digest %s".formatted(run, question.path("digest").asText()));
+  private void assertCannotAbort(String token, String run) {
+    ProgramOutput refused =
+        machine.attempt("TASUKI_TOKEN=%s tasuki abort %s --reason mine".formatted(token, run));
+    assertThat(refused.code()).as(refused.text()).isNotZero();
+    assertThat(refused.text()).contains("chie", "command");
+  }
 
-    assertThat(
-            Await.until(PATIENCE, () -> show(machine, run).path("state").asText().equals("done")))
+  /** Step 10. */
+  private void approve(String run) {
+    assertThat(restartedBy()).isEmpty();
+    String digest = show(run).at("/questions/0/digest").asText();
+
+    machine.type("tasuki approve %s --digest %s".formatted(run, digest));
+
+    assertThat(Await.until(PATIENCE, () -> show(run).path("state").asText().equals("done")))
         .as("it ends well")
         .isTrue();
-    assertThat(restarts(machine)).isNotEmpty();
+    assertThat(restartedBy()).isNotEmpty();
+  }
+
+  /** Step 11. */
+  private void exportEvidence(String run) throws IOException {
     assertThat(machine.type("tasuki show " + run)).contains("ben");
-    try (Stream<Path> sealed = Files.walk(machine.file("/var/lib/tasuki/evidence"))) {
-      assertThat(
-              sealed
-                  .filter(Files::isRegularFile)
-                  .filter(file -> !file.toString().contains("/alerts/")))
-          .isNotEmpty();
+    machine.called(" RUN ", " " + run + " ");
+    List<String> lines = commands(11).getFirst().lines().toList();
+    assertThat(Await.until(PATIENCE, () -> journalledEnd(run).contains(run))).isTrue();
+    machine.type(lines.getFirst());
+
+    assertSeen(11, machine.type(lines.getLast()), "from its start to its end");
+
+    try (FileSystem zip = FileSystems.newFileSystem(machine.file("/var/lib/tasuki/run.zip"))) {
+      Path report = zip.getPath("evidence.html");
+      String text = Files.readString(report);
+      assertThat(text).contains("ben", "The Deployment before the restart");
+      Files.writeString(report, text.replace("ben", "aiko"));
     }
+    machine.handOver();
+    ProgramOutput changed = machine.attempt(lines.getLast());
+    assertThat(changed.code()).as(changed.text()).isEqualTo(1);
+    assertThat(changed.text()).contains("evidence.html");
+  }
+
+  private String journalledEnd(String run) {
+    return machine.type(
+        "tasuki audit --config %s --run %s --kind end --output json".formatted(CONFIGURATION, run));
+  }
+
+  /** Step 12. */
+  private void enableMoreRunbooks() throws IOException {
+    String shipped = step(12).blocks("yaml").getFirst();
+    configure(text -> text.replaceFirst("(?m)^shipped:.*\n", shipped));
+
+    ProgramOutput early = machine.attempt("tasuki doctor --only worker --config " + CONFIGURATION);
+
+    assertThat(early.code()).as(early.text()).isEqualTo(1);
+    assertThat(early.text())
+        .containsSubsequence("Works:", "Wrong;", "1 of 2 runbooks, such as release-rollback")
+        .doesNotContain("All is well");
+    assertSeen(12, typeStep(12), "All is well.");
+  }
+
+  /** The page promises these words in this step, and they were printed. */
+  private void assertSeen(int step, String printed, String words) {
+    assertThat(step(step).codeSpans()).contains(words);
+    assertThat(printed).contains(words);
   }
 
   /** Which run restarted the Deployment; empty if none did. */
-  private static String restarts(Machine machine) throws IOException {
+  private String restartedBy() {
     return machine.type(
         "kubectl --namespace shop get deployment api --output"
             + " jsonpath='{.spec.template.metadata.annotations.tasuki\\.dev/restarted-by}'");
   }
 
-  private static JsonNode show(Machine machine, String run) {
-    try {
-      return Json.mapper()
-          .readTree(machine.type("tasuki show " + run + " --output json"))
-          .path("view");
-    } catch (IOException e) {
-      throw new UncheckedIOException("tasuki show", e);
-    }
+  private JsonNode show(String run) {
+    return Json.read(machine.type("tasuki show " + run + " --output json"), JsonNode.class)
+        .path("view");
+  }
+
+  private void configure(UnaryOperator<String> edit) throws IOException {
+    Path file = machine.file(CONFIGURATION);
+    Files.writeString(file, edit.apply(Files.readString(file)));
   }
 
   private static BooleanSupplier ready(int port) {
     return () -> Http.ok("http://127.0.0.1:" + port + "/health/ready");
   }
 
-  /** All that the page has people type in a step. */
-  private static String type(Machine machine, InstallPage page, int step) throws IOException {
-    StringBuilder said = new StringBuilder();
-    for (String block : page.blocks(step, "sh")) {
-      said.append(machine.type(block));
-    }
-    return said.toString();
+  private static String found(String group, String text) {
+    return Pattern.compile(group)
+        .matcher(text)
+        .results()
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no " + group + " in:\n" + text))
+        .group(1);
+  }
+
+  private MarkdownPage step(int number) {
+    return page.section(number + ". ");
+  }
+
+  private List<String> commands(int step) {
+    return step(step).blocks("sh");
+  }
+
+  private String typeStep(int step) {
+    return machine.type(String.join("", commands(step)));
   }
 }

@@ -2,6 +2,9 @@ package dev.tasuki.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.documents.MarkdownPage;
+import dev.tasuki.installation.Release;
+import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
@@ -13,8 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A folder in place of a server's file system. What people type there is typed by a user without
- * rights: {@code sudo} changes nobody, and a machine where this runs as root gives its rights away.
+ * A folder in place of a server's file system, with the release archive in its user's home. What
+ * people type there is typed by a user without rights: {@code sudo} changes nobody, and a machine
+ * where this runs as root gives its rights away.
  */
 final class Machine {
   private static final String NOBODY = "65534";
@@ -50,6 +54,19 @@ final class Machine {
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
     environment.put("LC_ALL", "C.UTF-8");
+    environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    words.put("VERSION", Release.VERSION);
+    String archive = "tasuki-" + Release.VERSION + ".tar.gz";
+    Files.copy(
+        MarkdownPage.CHECKOUT.resolve("dist/target").resolve(archive),
+        root.resolve("home").resolve(archive));
+  }
+
+  /** Gives its user kubectl, as an administrator of this cluster. */
+  void administer(ControlPlane cluster, Path kubectl) throws IOException {
+    program("kubectl", kubectl);
+    Path file = Files.writeString(file("/home/kubeconfig"), cluster.admin().kubeconfig("admin"));
+    variable("KUBECONFIG", file.toString());
   }
 
   /** Puts a program into everybody's way. */
@@ -97,13 +114,18 @@ final class Machine {
   }
 
   /** What lines of the page print, which must end well. */
-  String type(String lines) throws IOException {
+  String type(String lines) {
+    return attempt(lines).ofSuccess();
+  }
+
+  /** What they print, and how they end. */
+  ProgramOutput attempt(String lines) {
     ProcessBuilder builder =
         new ProcessBuilder(asUser(List.of("sh", "-eu", "-c", here(lines))))
             .directory(root.resolve("home").toFile());
     builder.environment().putAll(environment);
     builder.environment().remove("XDG_CACHE_HOME");
-    return ProgramOutput.of(builder).ofSuccess();
+    return ProgramOutput.of(builder);
   }
 
   /** Starts what a unit file of systemd starts. */
