@@ -3,8 +3,10 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.documents.MarkdownPage;
+import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.installation.Release;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.sandbox.tools.ToolsCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,6 +159,19 @@ final class ArchiveIT {
     }
     assertThat(List.of("conda-forge", "kubernetes/build", "postgresql/fetch"))
         .allMatch(script -> Files.isExecutable(installed.resolve("tools").resolve(script)));
+  }
+
+  @Test
+  void systemdTakesItsUnitsWithoutAComplaint() throws Exception {
+    Path place = Files.createSymbolicLink(folder.resolve("opt"), installed);
+    String analyze = OtherPrograms.fetch(ToolsCache::fetchSystemdAnalyze).toString();
+    for (String unit : List.of("tasuki-worker.service", "tasuki-starter.service")) {
+      String text = Files.readString(installed.resolve("systemd").resolve(unit));
+      Path here =
+          Files.writeString(folder.resolve(unit), text.replace("/opt/tasuki", place.toString()));
+      assertThat(ProgramOutput.of(List.of(analyze, "verify", "--man=no", here.toString())))
+          .isEqualTo(new ProgramOutput(0, ""));
+    }
   }
 
   private static Path jre() {

@@ -178,6 +178,11 @@ public final class ToolsCache {
         .orElseGet(() -> fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
   }
 
+  /** The checker of systemd's units. */
+  public Path fetchSystemdAnalyze() {
+    return fetchedByScript("systemd", "systemd").resolve("systemd-analyze");
+  }
+
   private Path programsOfPackage(String name) {
     return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
   }

@@ -1,0 +1,103 @@
+package dev.tasuki.e2e.install;
+
+import static dev.tasuki.e2e.documents.ShownConfiguration.yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.NeedsAControlPlane;
+import dev.tasuki.e2e.documents.MarkdownPage;
+import dev.tasuki.e2e.documents.OtherPrograms;
+import dev.tasuki.e2e.documents.ShownConfiguration;
+import dev.tasuki.json.Json;
+import dev.tasuki.sandbox.controlplane.ControlPlane;
+import dev.tasuki.sandbox.tools.KubernetesPrograms;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The chart of the archive is installed and upgraded by Helm, as {@code deploy/README.md} says. */
+@ExtendWith(NeedsAControlPlane.class)
+@Timeout(600)
+final class ChartPageIT {
+  /** What the page tells people to add to their values. */
+  private static final String MORE =
+      """
+      shipped: [node-replace, release-rollback]
+      journal:
+        signing: { id: j, key: "file:/run/secrets/journal/key" }
+        verifying: [{ id: j, public: "MCowBQYDK2VwAyEA/Y9tMMW4UG/VeBpYcSWmIZKC6p5urzHRvtyYUP4Jm0I=" }]
+      """;
+
+  @TempDir Path folder;
+
+  @Test
+  void anUpgradeAddsTheRightsOfMoreRunbooksAndKeepsTheEarlierOnes() throws IOException {
+    KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
+    List<String> commands = MarkdownPage.of("deploy/README.md").section("Chart").blocks("sh");
+    Machine machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+    machine.program("helm", OtherPrograms.fetch(ToolsCache::fetchHelm));
+    try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
+      machine.administer(cluster, programs.kubectl());
+      machine.handOver();
+      machine.type("tar xzf tasuki-VERSION.tar.gz --strip-components=1");
+      Files.writeString(machine.file("/home/values.yaml"), values(machine).toString());
+
+      machine.type(commands.getFirst());
+      assertThat(mayPatch(machine, "nodes")).isEqualTo("yes");
+      assertThat(mayPatch(machine, "deployments")).isEqualTo("no");
+      assertTheWorkerFindsTheToken(machine);
+
+      machine.type(commands.getLast());
+      assertThat(mayPatch(machine, "nodes")).isEqualTo("yes");
+      assertThat(mayPatch(machine, "deployments")).isEqualTo("yes");
+      assertThat(mayPatch(machine, "clusterroles")).isEqualTo("no");
+    }
+  }
+
+  private static ObjectNode values(Machine machine) throws IOException {
+    ObjectNode values =
+        yaml(Files.readString(machine.file("/home/deploy/chart/tasuki/examples/small.yaml")));
+    values
+        .withObject("/config")
+        .setAll(ShownConfiguration.HELM_VALUES.tree().withObject("/config"));
+    values.withObject("/config").setAll(yaml(MORE));
+    values.putObject("journal").put("claim", "audit");
+    return values;
+  }
+
+  private static void assertTheWorkerFindsTheToken(Machine machine) {
+    String file =
+        ShownConfiguration.HELM_VALUES
+            .tree()
+            .at("/config/clusters/here/change/token-file")
+            .asText();
+    JsonNode deployments =
+        Json.read(
+            machine.type("kubectl --namespace tasuki get deployments --output json"),
+            JsonNode.class);
+    assertThat(deployments.findValuesAsText("mountPath"))
+        .as("mounted in the worker, and not in the starter")
+        .containsOnlyOnce(file.substring(0, file.lastIndexOf("/token")));
+    machine.type(
+        "kubectl --namespace tasuki wait secret/tasuki-changes --for=jsonpath='{.data.token}'");
+  }
+
+  private static String mayPatch(Machine machine, String resource) {
+    String account = "system:serviceaccount:tasuki:tasuki-changes";
+    return machine
+        .attempt(
+            "kubectl auth can-i patch %s --all-namespaces --as=%s".formatted(resource, account))
+        .text()
+        .strip()
+        .lines()
+        .toList()
+        .getLast();
+  }
+}
