@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * One run with every probe, all knowledge and every way to people, in which two answers are lost.
  */
 @Timeout(600)
-@OnlyInKillMatrix
 final class FirstResponseIT {
   private static final String CALL = "connect:StartOutboundVoiceContact";
   private static final String MAIL = "sesv2:SendEmail";

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** What a freeze promises, on real parts, counted at stand-ins. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
-@OnlyInKillMatrix
 final class FreezesIT {
   private static final String DECLARED = "db-migration";
   private static final String CALENDAR = "year-end";

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * What others have written into objects of a real cluster reaches people by Slack, the command line
  * and, under the profile {@code browser}, Temporal's Web UI: as text, and nothing more.
  */
-@EnabledIf(value = "wanted", disabledReason = "mvn verify -Pkill-matrix or -Pbrowser plays it")
 @Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
 final class HostileRunIT {
@@ -41,10 +39,6 @@ final class HostileRunIT {
           + "\u202e";
 
   @TempDir private Path folder;
-
-  static boolean wanted() {
-    return Boolean.getBoolean("tasuki.kill-matrix") || Boolean.getBoolean("tasuki.browser");
-  }
 
   private static void write(OwnRunbook own) {
     own.cluster().create("/api/v1/namespaces", Manifests.named("v1", "Namespace", SHOP, Map.of()));

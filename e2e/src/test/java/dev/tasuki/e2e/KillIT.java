@@ -65,13 +65,11 @@ final class KillIT {
   }
 
   @Test
-  @OnlyInKillMatrix
   void aKilledStarterChangesNothingForRunsThatAreUnderWay(Sandbox sandbox) {
     round(sandbox, Sandbox::killStarter, (_, barrier) -> barrier.release(), Sandbox::startStarter);
   }
 
   @Test
-  @OnlyInKillMatrix
   void aKilledTemporalServerGoesOnFromItsDatabase(Sandbox sandbox) {
     round(
         sandbox, Sandbox::killTemporal, (_, barrier) -> barrier.release(), Sandbox::startTemporal);

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(900)
 @ExtendWith(NeedsAControlPlane.class)
-@OnlyInKillMatrix
 final class LostAnswersIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SHOP = "suspect-shop";

@@ -6,11 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A test that takes too long for every build. */
+/** A test that takes too long for every build. {@code .ci/long} must name its class. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(
     named = "tasuki.kill-matrix",
     matches = "true",
-    disabledReason = "mvn verify -Pkill-matrix plays it")
+    disabledReason = "a part of the long suite runs it: .ci/long")
 public @interface OnlyInKillMatrix {}

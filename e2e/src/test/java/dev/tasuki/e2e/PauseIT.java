@@ -44,7 +44,6 @@ final class PauseIT {
   }
 
   @Test
-  @OnlyInKillMatrix
   void aPauseStopsADrainAndSurvivesTheWorkerAndEachChangeHappensOnce(Sandbox sandbox) {
     Optional<String> target = Optional.of(sandbox.clusterName());
     Recovery recovery = Recovery.ofSomeNode(sandbox);

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A user group of Slack and a typed name, from the click to the worker's own check. */
 @Timeout(600)
-@OnlyInKillMatrix
 final class SlackApproversIT {
   @Test
   void aUserGroupApprovesWhatIsMildAndAListedPersonTypesTheNameForTheRest(@TempDir Path folder)

@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,15 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
  * click to the effect of the next step, while the messages of other runs wait for their turns.
  * {@code -Dtasuki.slack.runs} and {@code .clicks} set the sizes.
  */
-@Timeout(3600)
-@EnabledIfSystemProperty(
-    named = "tasuki.kill-matrix",
-    matches = "true",
-    disabledReason = "takes as long as Slack's limits; mvn verify -Pkill-matrix plays it")
+@Timeout(1500)
+@OnlyInKillMatrix
 final class SlackLoadIT {
   private static final int RUNS = Integer.getInteger("tasuki.slack.runs", 300);
   private static final int CLICKS = Integer.getInteger("tasuki.slack.clicks", 100);
-  private static final Duration PATIENCE = Duration.ofMinutes(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(20);
 
   @Test
   void noMessageIsLostAndTheLastStatesAreRight(@TempDir Path folder) throws Exception {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whole runs of {@code aws.call} on a real Temporal server. {@code -Pkill-matrix} plays each case
  * with each interruption.
  */
-@Timeout(2400)
+@Timeout(1500)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AwsRunsIT {

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each trouble is mended on real parts, with the worker killed once, under the least roles of its
- * runbook. {@code -Dtasuki.troubles=db,node} chooses some.
+ * runbook. {@code -Dtasuki.troubles=db,node} chooses some, and {@code -Dtasuki.troubles.share=2/3}
+ * the second third.
  */
 @ExtendWith(NeedsAControlPlane.class)
 final class TroublesIT {
@@ -54,9 +55,15 @@ final class TroublesIT {
   static List<String> chosen() {
     String usual =
         Boolean.getBoolean("tasuki.kill-matrix") ? String.join(",", TroubleFiles.names()) : SAMPLE;
-    return Stream.of(System.getProperty("tasuki.troubles", usual).split(","))
-        .sorted(Comparator.comparing(name -> TroubleFiles.read(name).configuration().toString()))
-        .toList();
+    List<String> all =
+        Stream.of(System.getProperty("tasuki.troubles", usual).split(","))
+            .sorted(
+                Comparator.comparing(name -> TroubleFiles.read(name).configuration().toString()))
+            .toList();
+    String[] share = System.getProperty("tasuki.troubles.share", "1/1").split("/", 2);
+    int number = Integer.parseInt(share[0]);
+    int shares = Integer.parseInt(share[1]);
+    return all.subList(all.size() * (number - 1) / shares, all.size() * number / shares);
   }
 
   @ParameterizedTest

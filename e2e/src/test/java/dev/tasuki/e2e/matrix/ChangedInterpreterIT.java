@@ -2,7 +2,6 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * one waits at a gate, one is held, one sleeps. {@code docs/changing-workflows.md}.
  */
 @Timeout(400)
-@OnlyInKillMatrix
 final class ChangedInterpreterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration SLEEP = Duration.ofSeconds(20);
