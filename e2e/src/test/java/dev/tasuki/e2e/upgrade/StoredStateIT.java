@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -91,7 +93,15 @@ final class StoredStateIT {
       assertThat(before.findValue("log")).isNotEmpty();
       assertThat(after.findValue("log")).containsAll(before.findValue("log"));
       assertThat(after.toString()).contains("Tasuki was upgraded");
-      assertThat(after.findValue("duties")).isNotEmpty().hasSameSizeAs(before.findValue("duties"));
+      assertThat(after.findValue("duties")).hasSameSizeAs(before.findValue("duties"));
+      assertThat(finalReportDue(after))
+          .as("the end of day 30 in Tokyo, where the release counted 720 hours")
+          .isEqualTo(
+              finalReportDue(before)
+                  .atZone(ZoneId.of("Asia/Tokyo"))
+                  .truncatedTo(ChronoUnit.DAYS)
+                  .minusSeconds(1)
+                  .toInstant());
       assertThat(incident).endsWith("-0001");
       assertThat(openIncident(sandbox, "Search is slow")).endsWith("-0002");
 
@@ -103,6 +113,16 @@ final class StoredStateIT {
         assertThat(tasuki("evidence", "verify", bundle)).contains("from its start to its end");
       }
     }
+  }
+
+  private static Instant finalReportDue(JsonNode incident) {
+    return incident
+        .findValue("duties")
+        .valueStream()
+        .filter(clock -> clock.at("/duty/name").asText().equals("appi-final"))
+        .map(clock -> Instant.parse(clock.path("deadline").asText()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static void freeze(Sandbox sandbox, String action) {
