@@ -55,6 +55,7 @@ final class ApprovalCheck {
 
   private final Function<GateRequest, GatePolicy> policy;
   private final Trust.Approvers approvers;
+  private final Optional<Instant> provenFrom;
   private final Function<String, Optional<Target>> places;
   private final Function<String, Optional<String>> severities;
   private final InstantSource clock;
@@ -63,6 +64,7 @@ final class ApprovalCheck {
       Verifier verifier,
       Function<GateRequest, GatePolicy> policy,
       Trust.Approvers approvers,
+      Optional<Instant> provenFrom,
       Function<String, Optional<Target>> places,
       Function<String, Optional<String>> severities,
       InstantSource clock) {
@@ -70,6 +72,7 @@ final class ApprovalCheck {
     this.verifier = verifier;
     this.policy = policy;
     this.approvers = approvers;
+    this.provenFrom = provenFrom;
     this.places = places;
     this.clock = clock;
   }
@@ -142,7 +145,7 @@ final class ApprovalCheck {
     List<Approval> signed =
         decisions.stream().map(one -> approval(call, one, start, changed)).toList();
     if (proof.aside()) {
-      return takingBack(call, request, needed, signed);
+      return takingBack(call, request, needed, signed, start);
     }
     List<Approval> current =
         signed.stream().flatMap(one -> current(one, call, start).stream()).toList();
@@ -289,12 +292,18 @@ final class ApprovalCheck {
 
   /**
    * Nobody can be asked again about an undo, and a change must not stay in place because its
-   * approver has left or more approvals are needed now. So one approval is enough, as it was
-   * signed.
+   * approver has left, so approvals count as they were signed. Where calls are proven, only a run
+   * whose gate has passed can make this one, and a rule that has become stricter does not stop it.
+   * Elsewhere whoever writes to Temporal could make it with too few approvals.
    */
-  private static List<String> takingBack(
-      ActionCall call, GateRequest request, GatePolicy needed, List<Approval> signed) {
-    if (signed.stream().noneMatch(one -> counts(one, needed))) {
+  private List<String> takingBack(
+      ActionCall call,
+      GateRequest request,
+      GatePolicy needed,
+      List<Approval> signed,
+      StartRecord start) {
+    boolean proven = provenFrom.filter(start.at()::isAfter).isPresent();
+    if (proven ? signed.stream().noneMatch(one -> counts(one, needed)) : !enough(needed, signed)) {
       throw unproven(call, notEnough(request, signed));
     }
     return names(signed);

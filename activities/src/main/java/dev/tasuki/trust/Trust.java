@@ -53,6 +53,7 @@ public final class Trust implements Credentials {
    *
    * @param policy the worker's own: who may pass a gate
    * @param approvers the worker's own: whose approvals still count
+   * @param provenFrom runs that start after this time make only calls that a history key proves
    * @param places the worker's own: the configured cluster or account of a name
    * @param severities the present one of an incident, by its id; empty where it does not matter
    * @param taskQueue that runs of ours are on
@@ -62,6 +63,7 @@ public final class Trust implements Credentials {
       RunHistories histories,
       Function<GateRequest, GatePolicy> policy,
       Approvers approvers,
+      Optional<Instant> provenFrom,
       Function<String, Optional<Target>> places,
       Function<String, Optional<String>> severities,
       TargetRule reachable,
@@ -70,7 +72,8 @@ public final class Trust implements Credentials {
     this.verifier = verifier;
     this.reachable = reachable;
     this.lineage = new SignedStarts(verifier, histories, taskQueue);
-    this.approvals = new ApprovalCheck(verifier, policy, approvers, places, severities, clock);
+    this.approvals =
+        new ApprovalCheck(verifier, policy, approvers, provenFrom, places, severities, clock);
   }
 
   @Override

@@ -294,10 +294,20 @@ class ApprovalCheckTest {
   }
 
   @Test
-  void aChangeIsUndoneThoughItsApproverHasLeftAndThePolicyIsStricter() {
-    run.number = 2;
+  void aChangeIsUndoneThoughItsApproverHasLeft() {
     run.members.put("hanako", Optional.empty());
     allowed(takenBack(run.approvedBy(Forgery.HANAKO)));
+  }
+
+  @Test
+  void anUndoWithTooFewApprovalsRunsOnlyIfAHistoryKeyProvesTheCallsOfItsRun() {
+    run.number = 2;
+    refused(takenBack(run.approvedBy(Forgery.HANAKO)), "hanako is not enough");
+    run.provenFrom = Optional.of(Forgery.NOW.plusSeconds(1));
+    refused(takenBack(run.approvedBy(Forgery.HANAKO)), "hanako is not enough");
+    run.provenFrom = Optional.of(Forgery.NOW.minusSeconds(1));
+    allowed(takenBack(run.approvedBy(Forgery.HANAKO)));
+    refused(takenBack(run.approvedBy(Forgery.STRANGER)), "jiro is not enough");
   }
 
   @Test

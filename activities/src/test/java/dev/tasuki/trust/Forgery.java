@@ -101,6 +101,9 @@ final class Forgery implements RunHistories {
   /** How many of the owner have to approve what is disruptive in production. */
   int number = 1;
 
+  /** {@code keys.history.required-from}. */
+  Optional<Instant> provenFrom = Optional.empty();
+
   String firstRunId = "run-1";
   Instant since = NOW;
 
@@ -337,6 +340,7 @@ final class Forgery implements RunHistories {
                 Optional.empty(),
                 contained),
         (signed, _, _, _) -> members.getOrDefault(signed.name(), Optional.of(signed)),
+        provenFrom,
         name ->
             List.of(TARGET, STAGING).stream()
                 .filter(place -> place.name().equals(name))

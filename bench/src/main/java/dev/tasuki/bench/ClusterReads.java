@@ -114,6 +114,7 @@ final class ClusterReads {
             new TemporalHistories(client),
             new GatePolicies(configuration)::of,
             new CurrentApprovers(configuration)::of,
+            Optional.empty(),
             new TargetLookup(configuration)::find,
             _ -> Optional.empty(),
             new ReachableTargets(configuration),

@@ -13,6 +13,7 @@ import dev.tasuki.aws.PresignedUploads;
 import dev.tasuki.aws.PrometheusSigning;
 import dev.tasuki.aws.generic.ParameterSecrets;
 import dev.tasuki.aws.sdk.SdkCalls;
+import dev.tasuki.configuration.HistorySettings;
 import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
@@ -139,6 +140,7 @@ final class HandsFactory {
         new TemporalHistories(client),
         policies::of,
         new CurrentApprovers(configuration)::of,
+        configuration.keys().history().flatMap(HistorySettings::requiredFrom),
         places::find,
         new PresentSeverities(configuration, incidents)::ofIncident,
         new ReachableTargets(configuration),
