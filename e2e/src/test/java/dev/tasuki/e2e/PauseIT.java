@@ -3,14 +3,26 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.api.SwitchRequest;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.Journal;
+import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.json.Json;
 import dev.tasuki.run.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.standin.Barrier;
 import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.switchboard.Pause;
+import dev.tasuki.switches.SwitchesWorkflow;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +49,24 @@ final class PauseIT {
                     target.isEmpty(),
                     "something is wrong",
                     UUID.randomUUID().toString())));
+  }
+
+  private static boolean resumeIsCopied(Sandbox sandbox) {
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+    return JournalledSwitches.of(
+            configuration, Secrets.of(Map.of()), Journal.NONE, InstantSource.system())
+        .read()
+        .board()
+        .filter(
+            board ->
+                board.paused().stream()
+                    .map(Pause::name)
+                    .toList()
+                    .equals(List.of(sandbox.clusterName())))
+        .isPresent();
   }
 
   private static void awaitPaused(Recovery recovery, String run) {
@@ -67,7 +97,7 @@ final class PauseIT {
   }
 
   @Test
-  void theKillSwitchStopsADrainBetweenTwoRequestsAndTwoPeopleLetItGoOn(Sandbox sandbox) {
+  void theKillSwitchStopsADrainUntilTwoResumeAndAPauseOutlivesItsWorkflow(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.beginBlocked();
     Recovery.done(turn(sandbox, "hanako", "pause", Optional.empty()));
@@ -77,7 +107,17 @@ final class PauseIT {
     assertThat(turn(sandbox, "hanako", "resume", Optional.empty()).body()).contains("TSK316");
     assertThat(recovery.evictions()).isEmpty();
     awaitPaused(recovery, run);
+    Optional<String> target = Optional.of(sandbox.clusterName());
+    Recovery.done(turn(sandbox, "hanako", "pause", target));
     Recovery.done(turn(sandbox, "taro", "resume", Optional.empty()));
+    // The journal has the last resume only once a worker has copied it.
+    assertThat(Await.until(PATIENCE, () -> resumeIsCopied(sandbox))).isTrue();
+    awaitPaused(recovery, run);
+    try (Frontend temporal = new Frontend(sandbox)) {
+      temporal.client().newUntypedWorkflowStub(SwitchesWorkflow.ID).terminate("by mistake");
+    }
+    assertThat(recovery.evictions()).isEmpty();
+    Recovery.done(turn(sandbox, "taro", "resume", target));
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
   }
 }

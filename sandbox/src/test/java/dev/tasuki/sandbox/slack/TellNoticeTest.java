@@ -7,6 +7,7 @@ import dev.tasuki.attempt.NoticeRequest;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.slack.TellNotice;
+import dev.tasuki.switchboard.Switchboard;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +39,24 @@ class TellNoticeTest {
           .contains("Nothing was started", "KubeNodeNotReady", "no label", "TSK303")
           .contains("/runbook start node-replace")
           .doesNotContain("<!channel");
+    }
+  }
+
+  @Test
+  void aLostRecordOfPausesIsSaidWithHowToGoOn() throws Exception {
+    Notice lost =
+        new Notice(
+            Notice.Kind.SWITCHES,
+            "",
+            "",
+            Optional.of(RunbookError.SWITCHES_UNKNOWN),
+            Switchboard.LOST,
+            "tasuki resume --all");
+    try (SlackFixture fixture = new SlackFixture()) {
+      new TellNotice(fixture.api, SlackFixture.CHANNEL, Locale.JAPANESE)
+          .run(new NoticeRequest("tasuki-memory:x", "first-run", Instant.now(), lost));
+      assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
+          .contains("全体が一時停止中です", "完全には復元できませんでした", "TSK432", "tasuki resume --all");
     }
   }
 
