@@ -12,6 +12,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.report.ReportedChange;
 import dev.tasuki.incident.text.Bookkeeping;
+import dev.tasuki.message.ShortList;
 import dev.tasuki.message.ShortText;
 import dev.tasuki.run.CleanUp;
 import dev.tasuki.run.RunView;
@@ -62,11 +63,13 @@ public record GetIncidentHand(
             .sorted()
             .limit(100)
             .toList(),
-        view.obstacles().stream()
-            .filter(it -> it.cause() != IncidentView.Cause.RUN || !asking.startsWith(it.id() + ":"))
-            .limit(20)
-            .map(it -> ShortText.of(IncidentWords.obstacle(it, language), 400))
-            .toList(),
+        ShortList.of(
+            view.obstacles().stream()
+                .filter(
+                    it -> it.cause() != IncidentView.Cause.RUN || !asking.startsWith(it.id() + ":"))
+                .map(it -> ShortText.of(IncidentWords.obstacle(it, language), 400))
+                .toList(),
+            19),
         view.missingFields(),
         view.prevention().stream()
             .filter(it -> it.done().isEmpty())

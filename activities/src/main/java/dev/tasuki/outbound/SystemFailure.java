@@ -2,6 +2,7 @@ package dev.tasuki.outbound;
 
 import dev.tasuki.activity.FailureReader;
 import dev.tasuki.activity.TargetFailure;
+import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class SystemFailure extends RuntimeException {
           new TargetFailure.Unanswered(
               e instanceof SystemFailure || e instanceof RunbookException
                   ? String.valueOf(e.getMessage())
-                  : e.getClass().getSimpleName()));
+                  : CauseText.of(e)));
     }
   }
 }

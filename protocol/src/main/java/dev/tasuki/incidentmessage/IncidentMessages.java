@@ -17,7 +17,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** The card of an incident, and its notices. */
 public final class IncidentMessages {
@@ -118,11 +117,8 @@ public final class IncidentMessages {
 
   /** A message of its own: Slack tells nobody of one that is edited. */
   public SlackMessage notice(IncidentView view, IncidentNotice notice, List<String> users) {
-    String mentions =
-        users.stream()
-            .limit(MOST_MENTIONS)
-            .map(user -> "<@" + user + ">")
-            .collect(Collectors.joining(" "));
+    List<String> all = users.stream().map(user -> "<@" + user + ">").toList();
+    String mentions = String.join(" ", Lines.first(all, MOST_MENTIONS, texts));
     String text =
         SlackText.lines(IncidentWords.notice(view, notice, language, zone), LONGEST_NOTICE);
     List<Block> blocks = new ArrayList<>();

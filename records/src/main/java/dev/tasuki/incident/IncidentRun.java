@@ -184,7 +184,7 @@ public record IncidentRun(
         run.started(),
         run.state().ended() ? run.ended().or(() -> Optional.of(run.started())) : Optional.empty(),
         run.state().word(),
-        run.state().ended() ? cut(run.now()) : "",
+        run.state().ended() ? result(run) : "",
         last(waits(run)),
         changes(run),
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
@@ -192,6 +192,14 @@ public record IncidentRun(
         Optional.of(true)
             .filter(
                 _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())));
+  }
+
+  private static String result(RunView run) {
+    boolean whole = run.changes().size() <= ENTRIES && run.evidence().size() <= ENTRIES;
+    return whole
+        ? cut(run.now())
+        : "%s (the incident lists only its last %d changes and items of evidence)"
+            .formatted(cut(run.now()), ENTRIES);
   }
 
   private static List<Asked> waits(RunView run) {

@@ -158,7 +158,8 @@ public record RunView(
     return with(now, steps, locks, answersInstead, notes);
   }
 
-  RunView withNotes(List<String> notesInstead) {
+  /** The same run with other notes. */
+  public RunView withNotes(List<String> notesInstead) {
     return with(now, steps, locks, answers, notesInstead);
   }
 

@@ -13,12 +13,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
+import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
+import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Branches and items: what runs at the same time. */
@@ -167,6 +170,24 @@ final class BesideTest {
         .extracting(s -> s.path() + " " + s.input().get("node"))
         .containsExactly("each.0/cordon n1", "each.1/cordon n2");
     world.approve(World.HANAKO).hasRan("each.0/cordon", "each.1/cordon").ended(RunState.DONE);
+  }
+
+  @Test
+  void aRunAndItsIncidentSayThatTheyListOnlyTheLastOfManyApprovalsAndChanges() {
+    Step[] steps =
+        IntStream.range(0, 53)
+            .mapToObj(i -> SampleRunbooks.gated(action("step" + i, "cordon")))
+            .toArray(Step[]::new);
+    World world = World.of(steps).go();
+    for (int i = 0; i < 53; i++) {
+      world.approve(World.HANAKO);
+    }
+
+    RunView end = world.ended(RunState.DONE).view();
+    assertThat(end.answers()).hasSize(50);
+    assertThat(end.notes()).contains("Earlier answers and orders that are not listed: 3");
+    assertThat(IncidentRun.of(end).changes()).hasSize(50);
+    assertThat(IncidentRun.of(end).now()).contains("lists only its last 50 changes");
   }
 
   @Test

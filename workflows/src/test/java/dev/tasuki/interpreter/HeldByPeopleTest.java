@@ -80,6 +80,7 @@ class HeldByPeopleTest {
         .hasSize(20)
         .startsWith("hanako retry cordon 3")
         .endsWith("hanako skip cordon 22");
+    assertThat(world.view().notes()).contains("Earlier answers and orders that are not listed: 2");
   }
 
   @Test

@@ -229,6 +229,7 @@ public final class HeldSteps {
   private void remember(CommandRecord command) {
     if (run.memory.orders.size() == MOST_ORDERS) {
       run.memory.orders.removeFirst();
+      run.memory.ordersLeftOut++;
     }
     run.memory.orders.add(
         new RunView.Answered(

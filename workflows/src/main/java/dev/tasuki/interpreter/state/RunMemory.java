@@ -56,6 +56,9 @@ public final class RunMemory {
   /** The newest orders of people; only shown. */
   public List<RunView.Answered> orders = new ArrayList<>();
 
+  /** How many earlier ones are no longer among {@link #orders}. */
+  public int ordersLeftOut;
+
   public List<String> notes = new ArrayList<>();
 
   /** Names of those who changed an input of a step: who does so approves nothing after it. */

@@ -5,6 +5,7 @@ import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.Verdict;
+import dev.tasuki.run.RunView;
 import dev.tasuki.run.RunView.Answered;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,8 +19,20 @@ final class AnswerViews {
 
   private AnswerViews() {}
 
+  /** The view with the newest answers, and with a note if there were more. */
+  static RunView addTo(RunView view, RunMemory memory) {
+    List<Answered> all = of(memory);
+    int from = Math.max(0, all.size() - MOST);
+    int leftOut = from + memory.ordersLeftOut;
+    List<String> notes = new ArrayList<>(view.notes());
+    if (leftOut > 0) {
+      notes.add("Earlier answers and orders that are not listed: %d".formatted(leftOut));
+    }
+    return view.withAnswers(all.subList(from, all.size())).withNotes(notes);
+  }
+
   /** In the order of time. */
-  static List<Answered> of(RunMemory memory) {
+  private static List<Answered> of(RunMemory memory) {
     List<Answered> answers = new ArrayList<>(memory.orders);
     memory.gates.forEach(
         (path, gate) -> {
@@ -47,7 +60,7 @@ final class AnswerViews {
                                 form.answer,
                                 true))));
     answers.sort(Comparator.comparing(Answered::at));
-    return answers.subList(Math.max(0, answers.size() - MOST), answers.size());
+    return answers;
   }
 
   private static void decided(

@@ -125,7 +125,7 @@ public final class RunViews {
   }
 
   public RunView view() {
-    return view(open(), changes(), steps.all()).withAnswers(AnswerViews.of(run.memory));
+    return AnswerViews.addTo(view(open(), changes(), steps.all()), run.memory);
   }
 
   /** What a person sees at one glance, at a cost that does not grow with the run. */
