@@ -17,6 +17,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunViews;
 import dev.tasuki.interpreter.walking.Walker;
@@ -155,7 +156,19 @@ public final class Interpreter {
     return views.view();
   }
 
-  /** The same, at a cost that does not grow with the run. */
+  /**
+   * The view of a run that will never go on. It would count a change as begun when it hears of the
+   * attempt's end, so whatever it has under way may have happened.
+   */
+  public RunView viewWhenStopped() {
+    for (StepMemory step : run.memory.steps.values()) {
+      step.began |=
+          step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing;
+    }
+    return view();
+  }
+
+  /** Like {@link #view}, at a cost that does not grow with the run. */
   public RunExcerpt excerpt() {
     return views.excerpt();
   }

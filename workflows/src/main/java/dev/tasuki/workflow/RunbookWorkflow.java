@@ -140,7 +140,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    *
    * @param views is given, for each run, how to look at it once the replay is over
    */
-  static void registerForReplay(Worker worker, Consumer<Supplier<RunView>> views) {
+  public static void registerForReplay(Worker worker, Consumer<Supplier<RunView>> views) {
     Verifier none = new Verifier(new TreeMap<>());
     worker.registerWorkflowImplementationFactory(
         RunbookWorkflow.class,
@@ -153,7 +153,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   started -> new RunJournal(Journal.NONE, none, started),
                   Locale.ENGLISH,
                   ZoneOffset.UTC);
-          views.accept(() -> run.started.noted(RunReplay.stopped(run.interpreter())));
+          views.accept(() -> run.started.noted(run.interpreter().viewWhenStopped()));
           return run;
         },
         WorkflowImplementationOptions.getDefaultInstance());

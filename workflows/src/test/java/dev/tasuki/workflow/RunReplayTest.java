@@ -3,6 +3,7 @@ package dev.tasuki.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.tasuki.namespace.replay.RunReplay;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import io.temporal.api.enums.v1.EventType;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.namespace.replay.RunReplay;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.workflow.RunReplay;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionTerminatedEventAttributes;

@@ -1,12 +1,14 @@
-package dev.tasuki.workflow;
+package dev.tasuki.namespace.replay;
 
 import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.interpreter.state.RunMemory;
-import dev.tasuki.interpreter.state.StepMemory;
-import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.run.RunView;
+import dev.tasuki.workflow.Carried;
+import dev.tasuki.workflow.RunInput;
+import dev.tasuki.workflow.RunbookWorkflow;
+import dev.tasuki.workflow.TaskQueues;
 import io.temporal.api.history.v1.History;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
@@ -65,18 +67,6 @@ public final class RunReplay {
     } finally {
       replayed.set(Optional.empty());
     }
-  }
-
-  /**
-   * A run counts a change as begun when it hears of the attempt's end. One that has stopped never
-   * will, so whatever it has under way may have happened.
-   */
-  static RunView stopped(Interpreter run) {
-    for (StepMemory step : run.memory().steps.values()) {
-      step.began |=
-          step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing;
-    }
-    return run.view();
   }
 
   /**
