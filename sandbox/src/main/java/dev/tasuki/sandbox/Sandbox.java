@@ -41,7 +41,9 @@ import java.util.stream.Stream;
  * everything. Not thread-safe.
  */
 public final class Sandbox implements AutoCloseable {
-  private static final Duration FIRST_END = Duration.ofMinutes(1);
+  /** Writing an archive of classes takes over a minute on two very busy cores. */
+  private static final Duration FIRST_END = Duration.ofMinutes(3);
+
   private static final Duration ALERT = Duration.ofMinutes(3);
 
   private final SandboxOptions options;
