@@ -1,6 +1,8 @@
 package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
@@ -16,6 +18,9 @@ import java.util.Optional;
 /** Writes objects of any kind as an administrator. Nothing of it counts as a change of a run. */
 public final class ClusterEditor {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static final String DEFINITIONS =
+      "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
   private final ControlPlane plane;
   private final ApiServer api;
@@ -103,13 +108,24 @@ public final class ClusterEditor {
                 kind,
                 apiVersion.substring(slash + 1),
                 status ? "\"status\": {}" : "");
-    api.ensure(
-        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-        Json.read(definition, JsonNode.class));
+    JsonNode wanted = Json.read(definition, JsonNode.class);
+    api.ensure(DEFINITIONS, wanted);
+    addVersion(wanted);
     if (!Await.until(
         PATIENCE,
         () -> api.ok(root(apiVersion) + "/" + plural) && resource(apiVersion, kind).isPresent())) {
       throw new IllegalStateException("the API server does not serve " + kind);
+    }
+  }
+
+  /** An earlier scenario may have defined the kind in another version. */
+  private void addVersion(JsonNode definition) {
+    String path = DEFINITIONS + "/" + definition.at("/metadata/name").asText();
+    ObjectNode version = definition.at("/spec/versions/0").deepCopy();
+    ArrayNode versions = api.get(path).withArray("/spec/versions");
+    if (versions.valueStream().noneMatch(one -> one.path("name").equals(version.path("name")))) {
+      versions.add(version.put("storage", false));
+      var _ = api.merge(path, Map.of("spec", Map.of("versions", versions)));
     }
   }
 
