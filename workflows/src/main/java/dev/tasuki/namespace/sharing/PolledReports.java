@@ -37,7 +37,8 @@ final class PolledReports implements ProcessReports {
   /** A process that has not polled for so long has stopped. Temporal lists it for five minutes. */
   private static final Duration SILENT = Duration.ofSeconds(30);
 
-  private static final long ANSWER_SECONDS = 10;
+  /** For doctor it is the first call of a new JVM, which is slow on a busy machine. */
+  private static final long ANSWER_SECONDS = 45;
 
   /** A sticky queue has one partition. Of another, Temporal lists only the first one's pollers. */
   private static final TaskQueue QUEUE =
