@@ -183,7 +183,9 @@ final class BusyIncidentIT {
         new IncidentOpening(
             "Slow", "", List.of(), IncidentSeverity.SEV4, "", false, "", false, Optional.empty());
     String second = repeated(() -> access.open(RUN, known, "second"));
-    assertThat(incidents.listed()).extracting(ListedIncident::id).containsExactlyInAnyOrder(id, second);
+    assertThat(incidents.listed())
+        .extracting(ListedIncident::id)
+        .containsExactlyInAnyOrder(id, second);
     assertThat(incidents.joinable("prod-a", "")).isEmpty();
     assertThat(unproven).isEmpty();
   }

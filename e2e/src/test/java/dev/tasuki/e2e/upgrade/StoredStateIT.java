@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The latest release works with a journal and encrypted histories, and is then replaced by this
  * version. {@link UpgradeIT} has runs in every state, from every release.
  */
+@Timeout(1500) // The first time, it also builds a release.
 final class StoredStateIT {
   private static final String FREEZES = "/api/v1/freezes";
   private static final String INCIDENTS = "/api/v1/incidents";
