@@ -111,12 +111,13 @@ final class Deliveries {
     ApplicationFailure failure =
         FAILURES.map(e, new FailureMapper.Progress(ActivityNames.INCIDENT_NOTICE, false, sent));
     ErrorCategory category = RunbookError.byId(failure.getType()).orElseThrow().category();
-    String unreached = "%s was not reached: %s".formatted(whom, failure.getOriginalMessage());
+    String why = failure.getOriginalMessage();
     if (category.passing() && attempt.call().attempt() < mostAttempts) {
       passing = Optional.of(e);
-      postponed.add(unreached);
+      // A page whose answer was lost may have arrived.
+      postponed.add("the page to %s is not confirmed, and is sent again: %s".formatted(whom, why));
     } else if (category.definite()) {
-      miss(unreached);
+      miss("%s was not reached: %s".formatted(whom, why));
     } else {
       miss("whether %s was reached is not known; it is not sent again".formatted(whom));
     }

@@ -252,7 +252,7 @@ class DeliverNoticeIT {
     refused.put("@sre", 503);
     IncidentTold first = call(CallWay.PAGER, "@sre", "@csirt");
     assertThat(first.reached()).containsExactly("@csirt");
-    assertThat(first.missed()).singleElement().asString().contains("@sre", "503");
+    assertThat(first.missed()).singleElement().asString().contains("@sre is not confirmed", "503");
     assertThat(first.again()).isTrue();
     refused.clear();
     assertThat(call(CallWay.PAGER, "@sre", "@csirt").reached()).containsExactly("@csirt", "@sre");

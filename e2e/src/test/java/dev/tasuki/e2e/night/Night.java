@@ -284,7 +284,10 @@ final class Night {
         .filteredOn(entry -> entry.kind() == Kind.COMMAND_ASSIGNED)
         .extracting(IncidentEntry::subject)
         .containsExactly(JIRO, HANAKO);
-    assertThat(texts(signed, Kind.UNDELIVERED)).isEmpty();
+    // A worker in this process outlives its crash long enough to report the answer that was lost.
+    assertThat(texts(signed, Kind.UNDELIVERED))
+        .hasSizeLessThanOrEqualTo(1)
+        .allMatch(text -> text.startsWith("the page to sre is not confirmed"));
 
     assertThat(pages("page")).doesNotHaveDuplicates().contains(signed.id() + ":call-1:1:pager");
     people.await(
