@@ -224,6 +224,8 @@ final class LedIncidentTest {
   }
 
   private String openNow(String click) {
+    // The test server's history does not replay if a signal and an update share a workflow task.
+    temporal.sleep(Duration.ofSeconds(1));
     IncidentOrigin played =
         PlayedIncident.origin(HANAKO, PlayedIncident.opening(IncidentSeverity.SEV4, ""), click);
     SortedMap<String, Object> fields = Json.tree(played);
