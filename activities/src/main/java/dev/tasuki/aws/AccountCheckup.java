@@ -76,13 +76,13 @@ public final class AccountCheckup implements Checkup {
           : Diagnosis.degraded(
               part,
               messages.text("other", who.arn(), who.account(), account.id()),
-              messages.text("other.mend", account.name()));
+              messages.text("other.fix", account.name()));
     } catch (SdkException e) {
       return Diagnosis.degraded(
           part,
           messages.text("refused", ConfiguredAccounts.reason(e)),
-          role.map(one -> messages.text("role.mend", one.arn(), account.name()))
-              .orElseGet(() -> messages.text("refused.mend", account.name())));
+          role.map(one -> messages.text("role.fix", one.arn(), account.name()))
+              .orElseGet(() -> messages.text("refused.fix", account.name())));
     }
   }
 
@@ -106,12 +106,12 @@ public final class AccountCheckup implements Checkup {
             .sorted()
             .toList();
     String lacks = messages.text("rights.missing", some(missing), some(hindered));
-    return Diagnosis.degraded(part, lacks, messages.text("rights.mend", account.name()));
+    return Diagnosis.degraded(part, lacks, messages.text("rights.fix", account.name()));
   }
 
   private Diagnosis unknown(String part, String cause) {
     return Diagnosis.unknown(
-        part, messages.text("rights.unknown", cause), messages.text("rights.unknown.mend"));
+        part, messages.text("rights.unknown", cause), messages.text("rights.unknown.fix"));
   }
 
   private String some(List<?> all) {

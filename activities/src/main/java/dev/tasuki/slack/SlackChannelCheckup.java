@@ -54,7 +54,7 @@ public final class SlackChannelCheckup implements Checkup {
             : Diagnosis.degraded(
                 TOKEN,
                 messages.text("checkup.scope", String.join(", ", lacking)),
-                messages.text("checkup.scope.mend"));
+                messages.text("checkup.scope.fix"));
     return Stream.concat(Stream.of(token), channels.stream().map(this::channel)).toList();
   }
 

@@ -43,7 +43,7 @@ public final class AlertsCheckup implements Checkup {
             Diagnosis.degraded(
                 part(),
                 ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-                messages.text("alerts.mapping.mend", part() + ".mapping." + field.getKey())));
+                messages.text("alerts.mapping.fix", part() + ".mapping." + field.getKey())));
       }
     }
     List<SecretReference> needed = new ArrayList<>(integration.tokens());
@@ -56,7 +56,7 @@ public final class AlertsCheckup implements Checkup {
             Diagnosis.degraded(
                 part(),
                 ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-                messages.text("alerts.token.mend", integration.name())));
+                messages.text("alerts.token.fix", integration.name())));
       }
     }
     return List.of(
@@ -64,7 +64,7 @@ public final class AlertsCheckup implements Checkup {
             ? Diagnosis.degraded(
                 part(),
                 messages.text("alerts.nothing", integration.name()),
-                messages.text("alerts.nothing.mend", integration.name()))
+                messages.text("alerts.nothing.fix", integration.name()))
             : Diagnosis.good(
                 part(),
                 messages.text(

@@ -34,7 +34,7 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
           Diagnosis.broken(
               part(),
               ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-              messages.text("history.unread.mend")));
+              messages.text("history.unread.fix")));
     }
   }
 
@@ -53,6 +53,6 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
                 Diagnosis.degraded(
                     part(),
                     messages.text("history.optional", key),
-                    messages.text("history.optional.mend")));
+                    messages.text("history.optional.fix")));
   }
 }

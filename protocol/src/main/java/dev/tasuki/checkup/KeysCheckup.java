@@ -57,7 +57,7 @@ public final class KeysCheckup implements Checkup {
   private Diagnosis verifying() {
     if (keys.verifying().isEmpty()) {
       return Diagnosis.broken(
-          VERIFYING, messages.text("keys.nothing"), messages.text("keys.nothing.mend"));
+          VERIFYING, messages.text("keys.nothing"), messages.text("keys.nothing.fix"));
     }
     Verifier _ = keys.verifier();
     return Diagnosis.good(
@@ -77,7 +77,7 @@ public final class KeysCheckup implements Checkup {
       return Diagnosis.broken(
           SIGNING,
           ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-          messages.text("keys.unread.mend"));
+          messages.text("keys.unread.fix"));
     }
   }
 }

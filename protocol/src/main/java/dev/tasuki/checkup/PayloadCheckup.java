@@ -62,8 +62,7 @@ public final class PayloadCheckup implements Checkup {
   private Diagnosis look(Path at) {
     if (!Files.exists(at)) {
       return seen
-          ? Diagnosis.broken(
-              PART, messages.text("store.gone", at), messages.text("store.gone.mend"))
+          ? Diagnosis.broken(PART, messages.text("store.gone", at), messages.text("store.gone.fix"))
           : missing(at);
     }
     seen = true;
@@ -77,23 +76,23 @@ public final class PayloadCheckup implements Checkup {
           : Diagnosis.degraded(
               PART,
               messages.text("store.owner", at, owner, user),
-              messages.text("store.owner.mend", owner));
+              messages.text("store.owner.fix", owner));
     } catch (IOException | PayloadStoreException e) {
       return Diagnosis.broken(
           PART,
           messages.text("store.failed", at, Sentences.in(CauseText.ofFile(e), messages.language())),
-          messages.text("store.failed.mend"));
+          messages.text("store.failed.fix"));
     }
   }
 
   private Diagnosis unwritable(Path at) throws IOException {
     return Files.isDirectory(at) && Files.getFileStore(at).isReadOnly()
         ? Diagnosis.broken(
-            PART, messages.text("store.read-only", at), messages.text("store.read-only.mend"))
+            PART, messages.text("store.read-only", at), messages.text("store.read-only.fix"))
         : Diagnosis.broken(
             PART,
             messages.text("store.denied", at, user),
-            messages.text("store.denied.mend", at, user));
+            messages.text("store.denied.fix", at, user));
   }
 
   /**
@@ -115,7 +114,7 @@ public final class PayloadCheckup implements Checkup {
               full ? "store.full" : "store.unwritten",
               at,
               Sentences.in(CauseText.ofFile(e), messages.language())),
-          messages.text(full ? "store.full.mend" : "store.failed.mend"));
+          messages.text(full ? "store.full.fix" : "store.failed.fix"));
     }
     return Diagnosis.good(PART, messages.text("store.good", at, new PayloadFolder(at).mark()));
   }
@@ -127,10 +126,10 @@ public final class PayloadCheckup implements Checkup {
     }
     return above != null && Files.isWritable(above)
         ? Diagnosis.degraded(
-            PART, messages.text("store.missing", at), messages.text("store.missing.mend"))
+            PART, messages.text("store.missing", at), messages.text("store.missing.fix"))
         : Diagnosis.broken(
             PART,
             messages.text("store.unmakeable", at, user),
-            messages.text("store.unmakeable.mend", at, user));
+            messages.text("store.unmakeable.fix", at, user));
   }
 }

@@ -51,14 +51,14 @@ public final class PolicyCheckup implements Checkup {
             Diagnosis.degraded(
                 GATES,
                 messages.text("policy.gates", environment, String.join(", ", ungated)),
-                messages.text("policy.gates.mend", environment)));
+                messages.text("policy.gates.fix", environment)));
       }
       if (!executable(environment)) {
         found.add(
             Diagnosis.degraded(
                 MAY,
                 messages.text("policy.may", environment),
-                messages.text("policy.may.mend", environment)));
+                messages.text("policy.may.fix", environment)));
       }
     }
     return found.isEmpty()

@@ -69,7 +69,7 @@ public final class RunbooksCheckup implements Checkup {
                 Diagnosis.degraded(
                     PART,
                     messages.text("runbooks.out", file, told(problems.getFirst(), messages)),
-                    messages.text("runbooks.out.mend", file))));
+                    messages.text("runbooks.out.fix", file))));
     if (!shipped.isEmpty()) {
       Problem first = shipped.sequencedValues().getFirst().getFirst();
       found.add(
@@ -83,7 +83,7 @@ public final class RunbooksCheckup implements Checkup {
               first
                   .hint()
                   .map(hint -> ProblemText.in(hint, language))
-                  .orElseGet(() -> messages.text("runbooks.shipped.mend"))));
+                  .orElseGet(() -> messages.text("runbooks.shipped.fix"))));
     }
     return found;
   }

@@ -35,7 +35,7 @@ public final class AttributesCheckup implements Checkup {
           Diagnosis.unknown(
               part(),
               messages.text("attributes.unknown", name, e.getStatus().getCode()),
-              messages.text("attributes.unknown.mend")));
+              messages.text("attributes.unknown.fix")));
     }
     return List.of(
         lacking.isEmpty()
@@ -43,7 +43,7 @@ public final class AttributesCheckup implements Checkup {
             : Diagnosis.degraded(
                 part(),
                 messages.text("attributes.missing", name, names(lacking)),
-                messages.text("attributes.missing.mend")));
+                messages.text("attributes.missing.fix")));
   }
 
   static String names(List<RunAttribute> attributes) {

@@ -65,17 +65,17 @@ public final class TemporalCheckup implements Checkup {
           Diagnosis.broken(
               NAMESPACE,
               messages.text("namespace.none", place.address(), place.namespace()),
-              messages.text("namespace.none.mend", new OperatorLines(place).create()));
+              messages.text("namespace.none.fix", new OperatorLines(place).create()));
       case PERMISSION_DENIED, UNAUTHENTICATED ->
           Diagnosis.broken(
               NAMESPACE,
               messages.text("namespace.denied", place.address(), place.namespace()),
-              messages.text("namespace.denied.mend", place.namespace()));
+              messages.text("namespace.denied.fix", place.namespace()));
       default ->
           Diagnosis.broken(
               ADDRESS,
               messages.text("temporal.away", place.address(), status.getCode()),
-              messages.text("temporal.away.mend"));
+              messages.text("temporal.away.fix"));
     };
   }
 

@@ -150,7 +150,7 @@ public final class ClusterCheckup implements Checkup {
           Diagnosis.degraded(
               part,
               messages.text("strong", user, String.join(", ", tooMuch)),
-              messages.text("strong.mend")));
+              messages.text("strong.fix")));
     }
     return found;
   }
@@ -170,7 +170,7 @@ public final class ClusterCheckup implements Checkup {
     return Diagnosis.degraded(
         part,
         does + messages.text("rights.some", lacking.size(), all, examples),
-        messages.text("rights.mend"));
+        messages.text("rights.fix"));
   }
 
   private Diagnosis unreached(String address, KubernetesClientException e) {
@@ -183,6 +183,6 @@ public final class ClusterCheckup implements Checkup {
     return Diagnosis.degraded(
         part(),
         messages.text("unreached", address, why),
-        messages.text("unreached.mend", cluster.name()));
+        messages.text("unreached.fix", cluster.name()));
   }
 }

@@ -65,7 +65,7 @@ final class SlackPeopleCheckup implements Checkup {
       found.add(
           settings.signingSecrets().isEmpty()
               ? Diagnosis.broken(
-                  SECRETS, messages.text("secrets.none"), messages.text("secrets.none.mend"))
+                  SECRETS, messages.text("secrets.none"), messages.text("secrets.none.fix"))
               : Diagnosis.good(SECRETS, messages.text("secrets.good")));
     }
     SlackConfig config = new SlackConfig();
@@ -83,7 +83,7 @@ final class SlackPeopleCheckup implements Checkup {
             Diagnosis.degraded(
                 TEAM,
                 messages.text("team.other", String.valueOf(workspace.getTeamId()), settings.team()),
-                messages.text("team.other.mend")));
+                messages.text("team.other.fix")));
       } else {
         found.add(Diagnosis.good(TEAM, messages.text("team.good", settings.team())));
         found.add(scopes(workspace));
@@ -112,7 +112,7 @@ final class SlackPeopleCheckup implements Checkup {
             .toList();
     if (scopes.isEmpty()) {
       return Diagnosis.unknown(
-          TOKEN, messages.text("scopes.unknown"), messages.text("scopes.unknown.mend"));
+          TOKEN, messages.text("scopes.unknown"), messages.text("scopes.unknown.fix"));
     }
     SortedSet<String> wanted = SlackApp.scopes(SlackApp.usesGroups(people));
     List<String> lacking = wanted.stream().filter(scope -> !scopes.contains(scope)).toList();
@@ -125,7 +125,7 @@ final class SlackPeopleCheckup implements Checkup {
         : Diagnosis.degraded(
             TOKEN,
             messages.text("scopes.lacking", String.join(", ", lacking)),
-            messages.text("scopes.mend"));
+            messages.text("scopes.fix"));
   }
 
   /** The address is not connected to: a connection would get the clicks of people. */
@@ -137,7 +137,7 @@ final class SlackPeopleCheckup implements Checkup {
         : Diagnosis.degraded(
             APP_TOKEN,
             messages.text("socket.refused", String.valueOf(answer.getError())),
-            messages.text("socket.mend"));
+            messages.text("socket.fix"));
   }
 
   private List<Diagnosis> groups(MethodsClient methods) throws IOException, SlackApiException {
@@ -160,7 +160,7 @@ final class SlackPeopleCheckup implements Checkup {
                 Diagnosis.degraded(
                     "people.groups." + group.name(),
                     messages.text("group.unknown", group.slackGroup().orElseThrow()),
-                    messages.text("group.mend")))
+                    messages.text("group.fix")))
         .toList();
   }
 
@@ -170,7 +170,7 @@ final class SlackPeopleCheckup implements Checkup {
     if (known.isEmpty()) {
       return List.of(
           Diagnosis.degraded(
-              MEMBERS, messages.text("people.none"), messages.text("people.none.mend")));
+              MEMBERS, messages.text("people.none"), messages.text("people.none.fix")));
     }
     List<Diagnosis> strangers = new ArrayList<>();
     for (Member member : known) {
@@ -179,14 +179,14 @@ final class SlackPeopleCheckup implements Checkup {
       if (MISSING_SCOPE.equals(answer.getError())) {
         return List.of(
             Diagnosis.unknown(
-                MEMBERS, messages.text("people.unasked"), messages.text("scopes.mend")));
+                MEMBERS, messages.text("people.unasked"), messages.text("scopes.fix")));
       }
       if (!answer.isOk() || answer.getUser().isDeleted() || answer.getUser().isRestricted()) {
         strangers.add(
             Diagnosis.degraded(
                 MEMBERS + "." + member.name(),
                 messages.text("people.stranger", id),
-                messages.text("people.stranger.mend", member.name())));
+                messages.text("people.stranger.fix", member.name())));
       }
     }
     return strangers.isEmpty()

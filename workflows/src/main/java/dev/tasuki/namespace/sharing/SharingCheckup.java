@@ -135,7 +135,7 @@ public final class SharingCheckup implements Checkup {
           Diagnosis.unknown(
               PART,
               messages.text("shared.unknown", e.getStatus().getCode()),
-              messages.text("shared.unknown.mend")));
+              messages.text("shared.unknown.fix")));
     }
     process.ifPresent(others::remove);
     Map<SharedSetting, String> uses = new EnumMap<>(SharedSetting.class);
@@ -153,7 +153,7 @@ public final class SharingCheckup implements Checkup {
                 Diagnosis.unknown(
                     PART,
                     messages.text("shared.unread", setting.key),
-                    messages.text("shared.unread.mend")));
+                    messages.text("shared.unread.fix")));
           }
         });
     process.ifPresent(name -> reports.post(new ProcessReport(name, uses, lacks).text()));
@@ -187,7 +187,7 @@ public final class SharingCheckup implements Checkup {
         (setting.kind == SharedSetting.Kind.KEY ? lacking : using).add(other.process());
       }
     }
-    String mend = messages.text("shared.mend." + setting.kind.name().toLowerCase(Locale.ROOT));
+    String mend = messages.text("shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT));
     List<Diagnosis> found = new ArrayList<>();
     if (!using.isEmpty()) {
       found.add(
