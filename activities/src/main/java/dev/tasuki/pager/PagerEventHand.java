@@ -8,21 +8,20 @@ import dev.tasuki.catalogue.people.PagerEvent.Input;
 import dev.tasuki.catalogue.people.PagerEvent.Output;
 import dev.tasuki.configuration.SystemKind;
 import dev.tasuki.outbound.OutsideText;
-import dev.tasuki.outbound.SystemAnswer;
 import dev.tasuki.outbound.SystemClient;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
+import dev.tasuki.pager.PagerDutyEvents.Event;
 import dev.tasuki.problem.RunbookException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one event by PagerDuty's Events API v2, which joins those of one key. */
+/** Sends one event to a PagerDuty service. */
 public record PagerEventHand(Systems systems) implements PreparingHand<Input, Output> {
   private static final Logger LOG = LoggerFactory.getLogger(PagerEventHand.class);
   private static final String FIRST_SENT = "firstSent";
@@ -38,23 +37,13 @@ public record PagerEventHand(Systems systems) implements PreparingHand<Input, Ou
     Map<String, String> facts = Map.of("system", client.identity());
     List<String> effects =
         List.of("sends \"%s\" to the pager of \"%s\"".formatted(input.op(), input.service()));
-    Map<String, Object> event =
-        new TreeMap<>(
-            Map.of(
-                "routing_key",
-                client.secret(service),
-                "event_action",
-                input.op(),
-                "dedup_key",
-                input.key()));
+    String routingKey = client.secret(service);
+    Event event = new Event(input.op(), input.key(), payload(input, attempt.call()));
     if (input.op().equals("trigger")) {
       Optional<String> over = resolvedMeanwhile(client, input, attempt);
       if (over.isPresent()) {
         return Prepared.nothing(facts, effects, new Output(true, over.get()), true);
       }
-      event.put("payload", payload(input, attempt.call()));
-      // By this the webhook of the incident starts no further run.
-      event.put("client", "Tasuki");
     }
     return Prepared.change(
         facts,
@@ -67,17 +56,13 @@ public record PagerEventHand(Systems systems) implements PreparingHand<Input, Ou
                       .lastProgress()
                       .getOrDefault(
                           FIRST_SENT, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())));
-          SystemAnswer answer =
-              client.requestBelow("events-url", "POST", "/v2/enqueue").json(event).change(attempt);
-          if (!answer.text("/status").equals("success")) {
-            throw answer.unexpected("/status");
-          }
+          PagerDutyEvents.sendToService(client, routingKey, event, attempt);
           return new Output(true, "");
         });
   }
 
   private static Map<String, Object> payload(Input input, ActionCall call) {
-    String summary = OutsideText.title(input.summary(), 1_024);
+    String summary = OutsideText.title(input.summary(), PagerDutyEvents.LONGEST_SUMMARY);
     // PagerDuty refuses an empty one, and a page must not fail for an alert without text.
     return Map.of(
         "summary",

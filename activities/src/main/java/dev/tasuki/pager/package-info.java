@@ -1,8 +1,8 @@
 /**
- * Wakes people by PagerDuty's Events API v2.
+ * Pages responders through PagerDuty.
  *
- * <p>Enter by {@link dev.tasuki.pager.PageGroups}. A page carries a key, so that one that is sent
- * again is the same alert there; what is asked of people is decided elsewhere.
+ * <p>Start at {@link dev.tasuki.pager.PagerDutyEvents}, which sends every event. A page has a key,
+ * so that sending it again does not open a second alert.
  */
 @NullMarked
 package dev.tasuki.pager;

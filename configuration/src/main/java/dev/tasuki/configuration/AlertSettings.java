@@ -2,7 +2,6 @@ package dev.tasuki.configuration;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,27 +28,20 @@ public record AlertSettings(
     SortedMap<String, String> mapping,
     Optional<Duration> window,
     int criticalReserve) {
-  /**
-   * The one list of sources. The starter reads each with the class of this name and {@code Source};
-   * commands that check files need the names without the starter.
-   */
-  public static final List<String> SOURCE_TITLES =
-      List.of(
-          "Alertmanager",
-          "Grafana",
-          "Sns",
-          "Sqs",
-          "EventBridge",
-          "GuardDuty",
-          "Health",
-          "Falco",
-          "Datadog",
-          "PagerDuty",
-          "Generic");
-
-  /** What an integration's {@code source} can be. */
+  /** What an integration's {@code source} can be. The starter has a class for each. */
   public static final List<String> SOURCES =
-      SOURCE_TITLES.stream().map(title -> title.toLowerCase(Locale.ROOT)).toList();
+      List.of(
+          "alertmanager",
+          "grafana",
+          "sns",
+          "sqs",
+          "eventbridge",
+          "guardduty",
+          "health",
+          "falco",
+          "datadog",
+          "pagerduty",
+          "generic");
 
   /** What the expressions of a mapping see. */
   public static final List<String> MAPPING_VARIABLES = List.of("body", "item", "headers");
