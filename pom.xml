@@ -9,7 +9,7 @@
   <name>Tasuki</name>
   <description>A durable runbook engine: every runbook is a Temporal workflow.</description>
 
-  <!-- In the order of the arrows: nothing imports upwards (docs/architecture.md). -->
+  <!-- In the order of the arrows: nothing imports upwards (docs/develop/architecture.md). -->
   <modules>
     <module>values</module>
     <module>catalogue</module>

@@ -163,7 +163,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The hands know neither the interpreter nor a framework (docs/architecture.md).</message>
+                  <message>The hands know neither the interpreter nor a framework (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>io.micronaut*</exclude>
                     <exclude>dev.tasuki:workflows</exclude>

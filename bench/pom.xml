@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>bench</artifactId>
-  <description>What the engine costs beside a hand-written workflow (docs/performance.md); never shipped.</description>
+  <description>What the engine costs beside a hand-written workflow (docs/develop/performance.md); never shipped.</description>
 
   <dependencies>
     <dependency>

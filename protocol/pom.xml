@@ -31,7 +31,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>protocol and the modules below it know neither Temporal nor clouds nor frameworks (docs/architecture.md).</message>
+                  <message>protocol and the modules below it know neither Temporal nor clouds nor frameworks (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>io.temporal</exclude>
                     <exclude>software.amazon.awssdk</exclude>

@@ -113,7 +113,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The starter holds no credentials of targets and none of the hands (docs/architecture.md).</message>
+                  <message>The starter holds no credentials of targets and none of the hands (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>dev.tasuki:activities</exclude>
                     <exclude>dev.tasuki:aws-services</exclude>

@@ -101,7 +101,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The worker does not know the starter (docs/architecture.md).</message>
+                  <message>The worker does not know the starter (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>dev.tasuki:starter</exclude>
                   </excludes>

@@ -55,7 +55,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>workflows is deterministic: no clouds, no chat, no framework (docs/architecture.md).</message>
+                  <message>workflows is deterministic: no clouds, no chat, no framework (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>software.amazon.awssdk</exclude>
                     <exclude>io.fabric8</exclude>

@@ -8,7 +8,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []               # names of Secrets
 
-# tasuki.yml, as docs/configuration.md describes it. The chart itself adds "runbooks", "evidence", and where processes listen.
+# tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence", and where processes listen.
 config: {}
 
 runbooks:                       # your own; the shipped ones come with the image
@@ -21,7 +21,7 @@ payloads:                       # evidence and large values: one volume that the
   accessMode: ReadWriteMany
   size: 10Gi
 
-journal:                        # its keys, and S3 or PostgreSQL, stand under config.journal (docs/journal.md)
+journal:                        # its keys, and S3 or PostgreSQL, stand under config.journal (docs/operate/journal.md)
   claim: ""                     # for a journal in a folder: an existing PersistentVolumeClaim that all pods can write to
 
 pods:                           # of the starter and every worker, unless these say otherwise

@@ -1,6 +1,6 @@
 # One file for worker, starter and command line. Change what is marked with <-- and look at the result with
 #   bin/tasuki check --config tasuki.yml
-# docs/configuration.md explains every key. Secrets stand here only as references: env:NAME or file:/absolute/path.
+# docs/reference/configuration.md explains every key. Secrets stand here only as references: env:NAME or file:/absolute/path.
 
 temporal:
   address: localhost:7233            # <-- host:port of your Temporal server
@@ -54,7 +54,7 @@ policy:
 # alerts:                            # POST /alerts/main of the starter
 #   main: { source: alertmanager, tokens: [env:ALERT_TOKEN], targets: [staging], start: diagnose }
 
-# journal:                           # who decided and changed what, for longer than Temporal keeps it: docs/journal.md
+# journal:                           # who decided and changed what, for longer than Temporal keeps it: docs/operate/journal.md
 
 # evidence:                          # large values and sealed evidence: one folder for the starter and all workers
 #   folder: /var/lib/tasuki/evidence

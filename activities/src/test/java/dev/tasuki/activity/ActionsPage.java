@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/actions.md} from the contracts. */
+/** Writes {@code docs/reference/actions.md} from the contracts. */
 final class ActionsPage {
   static final String ORIGIN =
       "<!-- Generated; do not edit. `mvn -pl activities -am test -Dtest=ReferencePagesTest"

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes {@code docs/errors.md} from the codes, and from the checker's fixtures that are mended.
+ * Writes {@code docs/reference/errors.md} from the codes, and from the checker's fixtures that are
+ * mended.
  */
 final class ErrorsPage {
   private static final Path FIXTURES =

@@ -12,7 +12,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code docs/aws-operations.md}: the resource of that name, with the services and counts.
+ * Writes {@code docs/reference/aws-operations.md}: the resource of that name, with the services and
+ * counts.
  */
 final class OperationsPage {
   private OperationsPage() {}

@@ -75,7 +75,7 @@ final class AuditCommandsTest {
   @Test
   void everyKindOfTheManualCanBeAskedFor() throws IOException {
     List<String> kinds =
-        Files.readString(Path.of("../docs/journal.md"))
+        Files.readString(Path.of("../docs/operate/journal.md"))
             .split("\\| kind \\|", -1)[1]
             .split("\n\n", -1)[0]
             .lines()

@@ -118,7 +118,7 @@ class ImportCommandTest {
     Pattern block = Pattern.compile("(?sm)^````\\w+\\n(.*?)^````$");
     var blocks =
         block
-            .matcher(Files.readString(Path.of("../docs/import.md")))
+            .matcher(Files.readString(Path.of("../docs/write/import.md")))
             .results()
             .map(one -> one.group(1))
             .toList();

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code tasuki.yml}: everything that is wrong with it at once, each with its place. Its form
- * is written down in {@code docs/configuration.md}.
+ * is written down in {@code docs/reference/configuration.md}.
  */
 public final class ConfigurationReader {
   private static final String LOOPBACK = "127.0.0.1";

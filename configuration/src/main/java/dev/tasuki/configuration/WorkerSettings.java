@@ -25,7 +25,7 @@ public record WorkerSettings(
   public static final int FEWEST_CACHED_RUNS = 10;
   public static final int MOST_CACHED_RUNS = 100_000;
 
-  /** Less than were measured with a heap of 192 MB: docs/performance.md. */
+  /** Less than were measured with a heap of 192 MB: docs/develop/performance.md. */
   static final int CACHED_RUNS = 300;
 
   public WorkerSettings {

@@ -344,8 +344,8 @@ class ConfigurationReaderTest {
 
   private static Path page() {
     Path here = Path.of("").toAbsolutePath();
-    Path inModule = here.resolve("../docs/configuration.md").normalize();
-    return Files.exists(inModule) ? inModule : here.resolve("docs/configuration.md");
+    Path inModule = here.resolve("../docs/reference/configuration.md").normalize();
+    return Files.exists(inModule) ? inModule : here.resolve("docs/reference/configuration.md");
   }
 
   /** With file names as a reader of the fixture would write them. */

@@ -173,7 +173,7 @@ class IncidentSettingsTest {
 
   @Test
   void theExamplesOfTheManualAreRight() throws IOException {
-    String page = Files.readString(Path.of("../docs/configuration.md"));
+    String page = Files.readString(Path.of("../docs/reference/configuration.md"));
     String examples =
         Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
             .matcher(page.substring(page.indexOf("## Duty"), page.indexOf("## Other systems")))

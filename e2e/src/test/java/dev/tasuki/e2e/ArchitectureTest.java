@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** The arrows of docs/architecture.md, between rooms; Enforcer keeps those between modules. */
+/**
+ * The arrows of docs/develop/architecture.md, between rooms; Enforcer keeps those between modules.
+ */
 final class ArchitectureTest {
   private static final String[] SHARED = {
     "dev.tasuki.api..",

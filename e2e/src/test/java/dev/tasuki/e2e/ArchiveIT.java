@@ -27,9 +27,9 @@ final class ArchiveIT {
   private static final Set<String> FOR_CONTRIBUTORS =
       Set.of(
           "CONTRIBUTING.md",
-          "docs/architecture.md",
-          "docs/changing-workflows.md",
-          "docs/performance.md");
+          "docs/develop/architecture.md",
+          "docs/develop/changing-workflows.md",
+          "docs/develop/performance.md");
 
   private static final Pattern RELATIVE_PATH =
       Pattern.compile("(?<![\\w/.:-])[\\w.-]+(/[\\w.-]*\\w)+");
@@ -102,7 +102,7 @@ final class ArchiveIT {
     List<MarkdownPage> pages = MarkdownPage.below(installed, "");
     assertThat(pages)
         .extracting(MarkdownPage::name)
-        .contains("docs/install.md", "deploy/README.md");
+        .contains("docs/start/install.md", "deploy/README.md");
     List<String> broken = new ArrayList<>();
     for (MarkdownPage page : pages) {
       page.linkedFiles().stream()

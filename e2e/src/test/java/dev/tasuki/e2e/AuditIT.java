@@ -36,7 +36,7 @@ final class AuditIT {
 
   private static String verifierOfTheManual(Sandbox sandbox, Path copy) throws IOException {
     String script =
-        Files.readString(SharedSandbox.home().resolve("docs/journal-format.md"))
+        Files.readString(SharedSandbox.home().resolve("docs/reference/journal-format.md"))
             .split("```(python)?", -1)[1];
     Path python = SharedSandbox.tools().fetch().python();
     String key =

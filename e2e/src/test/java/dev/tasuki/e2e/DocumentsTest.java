@@ -25,7 +25,7 @@ final class DocumentsTest {
 
   @Test
   void theFilesThatTheLanguagePageShowsCheckWithoutAnyProblem() throws Exception {
-    String page = Files.readString(SharedSandbox.home().resolve("docs/language.md"));
+    String page = Files.readString(SharedSandbox.home().resolve("docs/reference/language.md"));
     List<SourceText> files =
         Pattern.compile("```yaml\\n(runbook: (\\S+)\\n.*?)```", Pattern.DOTALL)
             .matcher(page)

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * line.
  *
  * @param id the same for every report of the same thing
- * @param kind a lower-case word; docs/journal.md lists them
+ * @param kind a lower-case word; docs/operate/journal.md lists them
  * @param person who did it, as authenticated
  * @param text what lists show of it
  * @param details by name, anything that can be written as JSON; never a secret

@@ -17,7 +17,7 @@ import org.bouncycastle.crypto.signers.Ed25519Signer;
  * rotated. Thread-safe.
  *
  * <p>By Bouncy Castle, which takes an eighth of the JDK's time: runs check two signatures, and each
- * hand follows its call to them (docs/performance.md).
+ * hand follows its call to them (docs/develop/performance.md).
  */
 public final class Verifier {
   private final SortedMap<String, Ed25519PublicKeyParameters> keys = new TreeMap<>();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The words that a value can be, where it can be nothing else. */
 final class Vocabulary {
-  /** As docs/language.md lists them. */
+  /** As docs/reference/language.md lists them. */
   private static final List<String> STATES =
       List.of("done", "skipped", "failed", "timed-out", "denied", "not-run");
 

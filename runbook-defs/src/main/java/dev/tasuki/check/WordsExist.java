@@ -44,7 +44,8 @@ final class WordsExist implements ExpressionRule {
             one,
             "%s is never \"%s\""
                 .formatted(value.path().map(path -> "\"" + path + "\"").orElse("this"), word),
-            NearestName.hint(word, words, "words").orElse("see what it can be in docs/actions.md"));
+            NearestName.hint(word, words, "words")
+                .orElse("see what it can be in docs/reference/actions.md"));
       }
     }
   }

@@ -81,7 +81,7 @@ final class FixturesTest {
     return folders("invalid").filter(folder -> Files.exists(folder.resolve(MENDED)));
   }
 
-  /** These pairs are the examples in docs/errors.md. */
+  /** These pairs are the examples in docs/reference/errors.md. */
   @ParameterizedTest
   @MethodSource("mended")
   void aMistakeThatIsMendedLeavesNoProblem(Path folder) throws IOException {

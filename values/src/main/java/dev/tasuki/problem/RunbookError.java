@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Every error of Tasuki, with its code and category. {@code docs/errors.md} is generated from here;
- * a code, once released, keeps its meaning.
+ * Every error of Tasuki, with its code and category. {@code docs/reference/errors.md} is generated
+ * from here; a code, once released, keeps its meaning.
  */
 public enum RunbookError {
   // Files: how a runbook is written.
@@ -228,7 +228,7 @@ public enum RunbookError {
     return category;
   }
 
-  /** One sentence, as it stands in {@code docs/errors.md}. */
+  /** One sentence, as it stands in {@code docs/reference/errors.md}. */
   public String meaning() {
     return meaning;
   }

@@ -49,7 +49,7 @@ final class PauseMemory {
         if (doubted.add(key(pause))) {
           LOG.error(
               "{}: {}, and the board says otherwise without the signatures that it takes; it stays"
-                  + " paused here (docs/security.md)",
+                  + " paused here (docs/operate/security.md)",
               RunbookError.SIGNATURE_REFUSED.id(),
               pause.inWords());
         }

@@ -50,7 +50,7 @@ public final class WorkerApplication {
     if (file.isEmpty()) {
       err.println(
           "tasuki worker: no configuration; write --config FILE, or set TASUKI_CONFIG"
-              + " (docs/configuration.md)");
+              + " (docs/reference/configuration.md)");
       return WRONG_USAGE;
     }
     Loaded loaded = ConfigurationReader.read(file.get(), environment);

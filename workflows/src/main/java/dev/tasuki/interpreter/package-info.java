@@ -4,8 +4,8 @@
  *
  * <p>Enter by {@link dev.tasuki.interpreter.Interpreter}. It hands each event to one subject, and
  * then walks on. Each subject is a package with one public entry class; {@code
- * docs/changing-workflows.md} lists them. No clock, no randomness, no threads, no input or output,
- * and nothing of Temporal comes in.
+ * docs/develop/changing-workflows.md} lists them. No clock, no randomness, no threads, no input or
+ * output, and nothing of Temporal comes in.
  */
 @NullMarked
 package dev.tasuki.interpreter;

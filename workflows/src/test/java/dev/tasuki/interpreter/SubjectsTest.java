@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The packages of the interpreter, as {@code docs/changing-workflows.md} lists them. */
+/** The packages of the interpreter, as {@code docs/develop/changing-workflows.md} lists them. */
 final class SubjectsTest {
   private static final String ROOT = "dev.tasuki.interpreter";
   private static final JavaClasses ALL =

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs that were played before, by other builds on other machines: what they did is what this build
  * would do. A run that is parked for weeks is picked up by such a build. How to write them anew
- * stands in docs/changing-workflows.md.
+ * stands in docs/develop/changing-workflows.md.
  */
 final class StoredHistoriesTest {
   private static final Histories STORED =

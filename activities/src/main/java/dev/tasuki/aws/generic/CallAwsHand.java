@@ -211,7 +211,7 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
             () ->
                 new RunbookException(
                     RunbookError.INPUT_INVALID,
-                    "this worker does not call %s; see docs/aws-operations.md"
+                    "this worker does not call %s; see docs/reference/aws-operations.md"
                         .formatted(call(input))));
   }
 }

@@ -35,7 +35,7 @@ final class Escalation {
       if (!held.isEmpty()) {
         LOG.warn(
             "{}: who {} cluster \"{}\" may {}, and needs none of it; take these rights away"
-                + " (docs/actions.md lists what each action needs)",
+                + " (docs/reference/actions.md lists what each action needs)",
             RunbookError.IDENTITY_TOO_STRONG.id(),
             who,
             cluster,

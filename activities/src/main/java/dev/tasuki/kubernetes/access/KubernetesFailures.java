@@ -68,7 +68,7 @@ public final class KubernetesFailures implements FailureReader {
     if (denied.find()) {
       String group = denied.group(3);
       return ("; it lacks the rule \"%s\" on \"%s%s\": add it to that identity's role"
-              + " (docs/actions.md lists what each action needs)")
+              + " (docs/reference/actions.md lists what each action needs)")
           .formatted(denied.group(1), denied.group(2), group.isEmpty() ? "" : "." + group);
     }
     return "";

@@ -24,14 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With the blocks of {@code docs/alertmanager.md}, Tasuki gets alerts and nobody loses one. */
+/**
+ * With the blocks of {@code docs/operate/alertmanager.md}, Tasuki gets alerts and nobody loses one.
+ */
 final class AlertmanagerPageIT {
   @TempDir Path folder;
 
   @Test
   void theCommandsThatCheckTheFilePrintWhatThePageSays() throws IOException {
     Files.writeString(folder.resolve("alertmanager.yml"), ShownConfiguration.ALERTMANAGER.text());
-    MarkdownPage step = MarkdownPage.of("docs/alertmanager.md").section("2. ");
+    MarkdownPage step = MarkdownPage.of("docs/operate/alertmanager.md").section("2. ");
 
     String printed = lastLine(step.blocks("sh").getFirst());
 

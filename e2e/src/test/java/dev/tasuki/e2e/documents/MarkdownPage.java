@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,7 +22,8 @@ public record MarkdownPage(String name, String text) {
       Pattern.compile(
           "^( *)(`{3,}|~{3,}) *(\\w*)[^\n]*\n(.*?)^ *\\2$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
-  private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]+)[^)]*\\)");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)[^)]*\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
   /** A fenced block; its language is empty where the page names none. */
   public record Block(String page, String language, String text) {}
@@ -83,8 +85,23 @@ public record MarkdownPage(String name, String text) {
     return CODE_SPAN.matcher(prose()).results().map(found -> found.group(1)).toList();
   }
 
+  /** The anchors of its headings, as GitHub makes them. */
+  public List<String> anchors() {
+    return HEADING
+        .matcher(prose())
+        .results()
+        .map(found -> found.group(1).toLowerCase(Locale.ROOT))
+        .map(title -> title.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
+        .toList();
+  }
+
   /** The relative targets of its links and images, without their anchors. */
   public List<String> linkedFiles() {
+    return links().stream().map(link -> link.split("#", 2)[0]).filter(f -> !f.isEmpty()).toList();
+  }
+
+  /** The relative targets of its links and images. */
+  public List<String> links() {
     return LINK.matcher(CODE_SPAN.matcher(prose()).replaceAll(""))
         .results()
         .map(found -> found.group(1))

@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy of {@code docs/slack.md}, in a real nginx that serves another site too. */
+/** The proxy of {@code docs/operate/slack.md}, in a real nginx that serves another site too. */
 final class NginxPageIT {
   private static final String BODY = "payload=%7B%22text%22%3A%22%E6%89%BF%E8%AA%8D+a%2Fb%22%7D";
 

@@ -11,17 +11,17 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Each block of configuration that a document shows for another program. */
 public enum ShownConfiguration {
-  ALERTMANAGER("docs/alertmanager.md", "yaml", "webhook_configs:"),
-  ALERTMANAGER_WITH_CHILD_ROUTES("docs/alertmanager.md", "yaml", "receiver: pager"),
-  PROMETHEUS_LABELS("docs/alertmanager.md", "yaml", "external_labels:"),
-  DATADOG_PAYLOAD("docs/alert-sources.md", "json", "$ALERT_ID"),
-  SERVICE_ACCOUNTS("docs/install.md", "sh", "kind: Secret"),
-  JOURNAL_TABLE("docs/journal.md", "sql", "tasuki_journal"),
-  TEMPORAL_DYNAMIC_CONFIG("docs/operations.md", "yaml", "MaxPollRPS"),
-  PROBE_TABLE("docs/probes.md", "sql", "tasuki_probe"),
-  NGINX("docs/slack.md", "nginx", "/slack/"),
-  GITHUB_WORKFLOW("docs/systems.md", "yaml", "workflow_dispatch:"),
-  BACKSTAGE_COMPONENT("docs/systems.md", "yaml", "kind: Component"),
+  ALERTMANAGER("docs/operate/alertmanager.md", "yaml", "webhook_configs:"),
+  ALERTMANAGER_WITH_CHILD_ROUTES("docs/operate/alertmanager.md", "yaml", "receiver: pager"),
+  PROMETHEUS_LABELS("docs/operate/alertmanager.md", "yaml", "external_labels:"),
+  DATADOG_PAYLOAD("docs/operate/alert-sources.md", "json", "$ALERT_ID"),
+  SERVICE_ACCOUNTS("docs/start/install.md", "sh", "kind: Secret"),
+  JOURNAL_TABLE("docs/operate/journal.md", "sql", "tasuki_journal"),
+  TEMPORAL_DYNAMIC_CONFIG("docs/operate/operations.md", "yaml", "MaxPollRPS"),
+  PROBE_TABLE("docs/write/probes.md", "sql", "tasuki_probe"),
+  NGINX("docs/operate/slack.md", "nginx", "/slack/"),
+  GITHUB_WORKFLOW("docs/operate/systems.md", "yaml", "workflow_dispatch:"),
+  BACKSTAGE_COMPONENT("docs/operate/systems.md", "yaml", "kind: Component"),
   HELM_VALUES("deploy/README.md", "yaml", "in-cluster:");
 
   private final String page;

@@ -28,7 +28,8 @@ final class ShownConfigurationTest {
       Set.of("text", "markdown", "mermaid", "python");
 
   /** Pages whose blocks without a language are generated commands, or what a command wrote. */
-  private static final Set<String> WITH_PLAIN_BLOCKS = Set.of("docs/actions.md", "docs/import.md");
+  private static final Set<String> WITH_PLAIN_BLOCKS =
+      Set.of("docs/reference/actions.md", "docs/write/import.md");
 
   /** How a runbook, a part of one, its test and a drill begin. */
   private static final Pattern OWN_FILE =
@@ -129,7 +130,7 @@ final class ShownConfigurationTest {
       case "sh", "console" -> block.text().contains("<<");
       case "json" -> !OWN_JSON.matcher(block.text()).lookingAt();
       case "yaml" ->
-          !block.page().equals("docs/aws-stand-in.md")
+          !block.page().equals("docs/write/aws-stand-in.md")
               && !OWN_FILE.matcher(block.text()).lookingAt()
               && !isTasukiYml(block);
       default -> !NO_CONFIGURATION.contains(block.language());

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The dynamic configuration of {@code docs/operations.md}. The development server reads no such
- * file, so it gets each key and value as a flag.
+ * The dynamic configuration of {@code docs/operate/operations.md}. The development server reads no
+ * such file, so it gets each key and value as a flag.
  */
 final class TemporalSettingsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

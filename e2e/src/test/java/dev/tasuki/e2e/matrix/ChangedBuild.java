@@ -19,7 +19,7 @@ import javax.tools.ToolProvider;
  * one timer more when it begins, and ends with another message.
  */
 enum ChangedBuild {
-  /** As {@code docs/changing-workflows.md} says: a number more, and both behind it. */
+  /** As {@code docs/develop/changing-workflows.md} says: a number more, and both behind it. */
   BEHIND_THE_VERSION(Interpreter.SEMANTICS + 1, "run.memory.semantics > " + Interpreter.SEMANTICS),
   /** For every run, whatever rules it began with. */
   FOR_EVERYBODY(Interpreter.SEMANTICS, "run.memory.semantics >= 1");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs that stand still while everything is stopped, and started again with another interpreter:
- * one waits at a gate, one is held, one sleeps. {@code docs/changing-workflows.md}.
+ * one waits at a gate, one is held, one sleeps. {@code docs/develop/changing-workflows.md}.
  */
 @Timeout(400)
 final class ChangedInterpreterIT {

@@ -34,7 +34,7 @@ class ScenarioFileTest {
 
   @Test
   void theScenarioOfTheManualIsRightAndTravelsAsJson() throws IOException {
-    String page = Files.readString(Path.of("../docs/drills.md"));
+    String page = Files.readString(Path.of("../docs/respond/drills.md"));
     int begin = page.indexOf("drill: node-lost-at-night");
     Problems problems = new Problems();
     DrillScenario scenario =

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A trouble file; docs/scenarios.md explains each key. */
+/** A trouble file; docs/start/scenarios.md explains each key. */
 public record Trouble(
     String runbook,
     SortedMap<String, String> story,

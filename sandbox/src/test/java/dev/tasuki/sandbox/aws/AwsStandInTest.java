@@ -41,7 +41,8 @@ class AwsStandInTest {
 
   static String documented(int number) throws IOException {
     String page =
-        Files.readString(Path.of(System.getProperty("tasuki.home", ".."), "docs/aws-stand-in.md"));
+        Files.readString(
+            Path.of(System.getProperty("tasuki.home", ".."), "docs/write/aws-stand-in.md"));
     return Pattern.compile("(?s)```yaml\n(.*?)```")
         .matcher(page)
         .results()

@@ -9,7 +9,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/testing-runbooks.md shows is what runs. */
+/** What docs/write/testing-runbooks.md shows is what runs. */
 @Timeout(120)
 final class DocumentedTrialsTest {
   private static final Path DOCS = Path.of("..", "docs");
@@ -17,7 +17,7 @@ final class DocumentedTrialsTest {
   @Test
   void theExampleOfThePageRunsAndPasses() throws Exception {
     Path example = DOCS.resolve("examples").resolve("node-drain.test.yaml");
-    assertThat(Files.readString(DOCS.resolve("testing-runbooks.md")))
+    assertThat(Files.readString(DOCS.resolve("write/testing-runbooks.md")))
         .contains(Files.readString(example));
     TrialFile file = TrialSuite.read(List.of(example), List.of()).getFirst();
     assertThat(file.problems()).isEmpty();

@@ -97,7 +97,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       LOG.warn(
           "runbooks come from folders, and whoever can write there changes what runs in production;"
               + " have them reviewed and signed (tasuki bundle FOLDER --key FILE --key-id ID --out"
-              + " FILE), and write runbooks: { bundle: FILE } into tasuki.yml (docs/security.md)");
+              + " FILE), and write runbooks: { bundle: FILE } into tasuki.yml (docs/operate/security.md)");
     }
   }
 

@@ -91,7 +91,7 @@ public record PostedJson(JsonNode node, String where) {
   public static RunbookException unreadable(String why) {
     return new RunbookException(
         RunbookError.USAGE_WRONG,
-        "the alert cannot be read: %s. See docs/alert-sources.md for what this source has to send"
+        "the alert cannot be read: %s. See docs/operate/alert-sources.md for what this source has to send"
             .formatted(why));
   }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** A webhook of Datadog, with the payload of docs/alert-sources.md. */
+/** A webhook of Datadog, with the payload of docs/operate/alert-sources.md. */
 final class DatadogSource implements AlertSource {
   /** Such as {@code [P1] [Triggered on {host:a}]}, which changes while the monitor is the same. */
   private static final Pattern STATE_IN_TITLE =

@@ -567,7 +567,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /alerts/{integration}:
     post:
-      summary: A post of the integration's source, with its token or signature (docs/alert-sources.md)
+      summary: A post of the integration's source, with its token or signature (docs/operate/alert-sources.md)
       security:
         - integration: []
       parameters:

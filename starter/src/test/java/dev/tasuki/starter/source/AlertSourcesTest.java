@@ -310,7 +310,7 @@ final class AlertSourcesTest {
   void theIntegrationsOfTheManualCanBeUsedAsTheyStand() throws IOException {
     List<String> shown =
         Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/alert-sources.md")))
+            .matcher(Files.readString(Path.of("../docs/operate/alert-sources.md")))
             .results()
             .map(found -> found.group(1))
             .toList();

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * One service's part of the reviewed table, {@code reviewed/SERVICE.yaml}, and the defaults for
- * what it does not name. docs/aws-operations.md describes its keys.
+ * what it does not name. docs/reference/aws-operations.md describes its keys.
  */
 record ReviewedTable(
     SortedMap<String, ReviewedRow> rows, List<Pattern> secret, List<Pattern> notSecret) {
