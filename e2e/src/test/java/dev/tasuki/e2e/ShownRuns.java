@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /** A sandbox with a Web UI, and runs of the shipped recovery in the states that people meet. */
 final class ShownRuns implements AutoCloseable {
   private static final int NODES = 30;
-  private static final String SHIPPED = "runbook-defs/library/nodes/node-replace.yaml";
+  private static final String SHIPPED = "runbook-defs/library/nodes/node-replace/node-replace.yaml";
 
   private final Sandbox sandbox;
 

@@ -9,6 +9,7 @@ import dev.tasuki.link.Linked;
 import dev.tasuki.link.Translation;
 import dev.tasuki.link.Translations;
 import dev.tasuki.outline.Outline;
+import dev.tasuki.parse.FileKind;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.pinned.PinnedActions;
 import dev.tasuki.pinned.PinnedRunbook;
@@ -17,7 +18,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A runbook without errors, with all that it needs of other files. */
 public final class CheckedRunbook {
@@ -27,10 +30,8 @@ public final class CheckedRunbook {
   private final Catalogue catalogue;
 
   CheckedRunbook(SourceText source, Linked linked, Translations translations, Catalogue catalogue) {
-
     this.source = source;
     this.linked = linked;
-
     this.translations = translations;
     this.catalogue = catalogue;
   }
@@ -60,6 +61,22 @@ public final class CheckedRunbook {
    */
   public PinnedRunbook pin() {
     return new Closure().pin();
+  }
+
+  /** The blocks, guards and children that it runs, without what the children run. */
+  public SortedSet<Linked.Use> uses() {
+    SortedSet<Linked.Use> uses = new TreeSet<>(linked.uses());
+    linked.guards().values().stream()
+        .filter(
+            guard -> linked.uses().contains(new Linked.Use(guard.kind(), guard.definition().id())))
+        .flatMap(guard -> Outline.of(guard.asGuard()).placedSteps().stream())
+        .forEach(
+            placed -> {
+              if (placed.step() instanceof Step.Block block) {
+                uses.add(new Linked.Use(FileKind.BLOCK, block.block()));
+              }
+            });
+    return uses;
   }
 
   /** What the contracts say of every call that it, a guard, a child or an inverse may make. */

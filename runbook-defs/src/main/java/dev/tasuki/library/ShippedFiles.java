@@ -19,18 +19,14 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files of {@code runbook-defs/library}, which its {@code index} lists. */
+/**
+ * The files of {@code runbook-defs/library}. {@code CATEGORY/RUNBOOK} holds a runbook with the
+ * blocks and guards that only it uses, and {@code shared} holds the others.
+ */
 public final class ShippedFiles {
   static final String PLACE = "shipped:";
-  private static final String SHARED = "shared";
   private static final Pattern HEAD = Pattern.compile("(?:runbook|block|guard): ([a-z0-9-]+)\\R");
-  private static final List<Listed> INDEX =
-      ResourceText.of(ShippedFiles.class, "index")
-          .lines()
-          .filter(line -> !line.isBlank())
-          .distinct()
-          .map(Listed::of)
-          .toList();
+  private static final List<Listed> INDEX = ShippedPaths.list().stream().map(Listed::of).toList();
   private static final int SHORTEST_ID =
       INDEX.stream().mapToInt(file -> file.id().length()).min().orElseThrow();
 
@@ -39,10 +35,14 @@ public final class ShippedFiles {
   /** A file is named after what it defines, translates or tests. */
   private record Listed(String folder, String id, String ending) {
     static Listed of(String path) {
-      int slash = path.indexOf('/');
+      int slash = path.lastIndexOf('/');
       int dot = path.indexOf('.');
       return new Listed(
           path.substring(0, slash), path.substring(slash + 1, dot), path.substring(dot));
+    }
+
+    String category() {
+      return folder.substring(0, folder.indexOf('/'));
     }
 
     boolean test() {
@@ -55,12 +55,12 @@ public final class ShippedFiles {
     }
   }
 
-  /** The folder of each runbook, by its id. */
+  /** The folder of the category of each runbook, by its id. */
   public static SortedMap<String, String> folders() {
     SortedMap<String, String> folders = new TreeMap<>();
     INDEX.stream()
-        .filter(file -> !file.folder().equals(SHARED))
-        .forEach(file -> folders.put(file.id(), file.folder()));
+        .filter(file -> file.folder().endsWith("/" + file.id()))
+        .forEach(file -> folders.put(file.id(), file.category()));
     return folders;
   }
 

@@ -3,8 +3,7 @@
  * ones that Tasuki ships.
  *
  * <p>Enter by {@link dev.tasuki.library.Library}; a bundle is read and written by {@link
- * dev.tasuki.library.BundleFile}. The shipped files are listed in the resource {@code index} of
- * this package; no class path is searched.
+ * dev.tasuki.library.BundleFile}. The shipped files are resources below this package.
  */
 @NullMarked
 package dev.tasuki.library;

@@ -46,7 +46,7 @@ final class RunbookPage {
 
         **%4$s** %5$s
 
-        Target: %6$s. [Source](../../runbook-defs/library/%7$s/%1$s.yaml). `tasuki describe %1$s` lists every step.
+        Target: %6$s. [Source](../../runbook-defs/library/%7$s/%1$s/%1$s.yaml). `tasuki describe %1$s` lists every step.
         """
             .formatted(
                 it.id(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.parse.FileKind;
 import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.ProblemRenderer;
 import dev.tasuki.problem.Problems;
@@ -12,10 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,12 +43,47 @@ final class ShippedFilesTest {
   }
 
   @Test
-  void theIndexListsEveryFile() throws IOException {
-    assertThat(Files.readAllLines(FOLDER.resolve("index")))
-        .containsExactlyInAnyOrderElementsOf(
-            Library.files(FOLDER, new Problems()).stream()
-                .map(file -> FOLDER.relativize(file).toString())
-                .toList());
+  void everyFileIsListedFromAFolderAndFromAJar(@TempDir Path folder) throws IOException {
+    List<String> paths =
+        Library.files(FOLDER, new Problems()).stream()
+            .map(file -> FOLDER.relativize(file).toString())
+            .toList();
+    Path jar = folder.resolve("with space.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      zip.putNextEntry(new ZipEntry("elsewhere/other.yaml"));
+      for (String path : paths) {
+        zip.putNextEntry(
+            new ZipEntry(Library.class.getPackageName().replace('.', '/') + "/" + path));
+      }
+    }
+
+    assertThat(ShippedPaths.list())
+        .as("after a file was moved or removed, build with \"clean\"")
+        .containsExactlyInAnyOrderElementsOf(paths);
+    assertThat(ShippedPaths.list(jar)).containsExactlyInAnyOrderElementsOf(paths);
+  }
+
+  @Test
+  void aBlockOrGuardWithOneUserLiesInItsFolderAndAllOthersAreShared() {
+    Map<String, Set<String>> users = new HashMap<>();
+    Library.load(List.of(), StandardCatalogue.get())
+        .runbooks()
+        .forEach(
+            (id, runbook) -> {
+              String folder = ShippedFiles.folders().get(id) + "/" + id;
+              users.put(id, Set.of(folder));
+              runbook.uses().stream()
+                  .filter(use -> use.kind() != FileKind.RUNBOOK)
+                  .forEach(
+                      part -> users.computeIfAbsent(part.id(), _ -> new HashSet<>()).add(folder));
+            });
+
+    for (String path : ShippedPaths.list()) {
+      String name = Path.of(path).getFileName().toString();
+      Set<String> folders = users.getOrDefault(name.substring(0, name.indexOf('.')), Set.of());
+      assertThat(path)
+          .isEqualTo((folders.size() == 1 ? folders.iterator().next() : "shared") + "/" + name);
+    }
   }
 
   private static List<SourceText> definitions() {
