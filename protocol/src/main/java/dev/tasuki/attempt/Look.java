@@ -1,6 +1,8 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,9 +17,24 @@ import java.util.TreeMap;
  * @param effects lines for people, at most 20, such as {@code evicts 7 pods, 2 of them of shop/api}
  * @param fidelity how much was proved
  */
-public record Look(SortedMap<String, Object> facts, List<String> effects, Fidelity fidelity) {
+public record Look(
+    SortedMap<String, Object> facts,
+    List<String> effects,
+    Fidelity fidelity,
+    @Beside List<Text> effectTexts) {
   public Look {
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     effects = List.copyOf(effects);
+    effectTexts = Text.beside(effects, effectTexts);
+  }
+
+  /** With effects in English only. */
+  public Look(SortedMap<String, Object> facts, List<String> effects, Fidelity fidelity) {
+    this(facts, effects, fidelity, List.of());
+  }
+
+  /** With effects for every language. */
+  public static Look of(SortedMap<String, Object> facts, List<Text> effects, Fidelity fidelity) {
+    return new Look(facts, Text.inEnglish(effects), fidelity, effects);
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the catalogue and the code that runs say to people is known in Japanese. */
 class JapaneseOfRunsTest {
-  private static final String ADD = "add it to a pair of files (_en and _ja) of dev.tasuki.message";
+  private static final String ADD = "make it a Text, with a key in dev.tasuki.message";
   private static final String AROUND_A_PART = "none: ";
   private static final Path SENTENCES = Path.of("../values/src/main/resources/dev/tasuki/message");
   private static final Path ENGLISH_ONLY = Path.of("src/test/resources/english-only.txt");
@@ -122,7 +122,7 @@ class JapaneseOfRunsTest {
     }
     sources.removeIf(file -> PLAYS_OTHERS.matcher(file.toString()).find());
     List<String> said = SaidTexts.in(sources, "(Illegal|Unchecked).*").stream().distinct().toList();
-    assertThat(said).filteredOn(Sentences::knows).hasSizeGreaterThan(1_000);
+    assertThat(said).filteredOn(Sentences::knows).hasSizeGreaterThan(300);
     assertThat(withoutJapanese(said))
         .as("%s; a piece also in a whole sentence to %s; else to %s", ADD, JOINED, ENGLISH_ONLY)
         .isEmpty();

@@ -2,16 +2,10 @@ package dev.tasuki.message;
 
 import dev.tasuki.message.SentenceIndex.Found;
 import dev.tasuki.message.SentenceIndex.Known;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,14 +24,6 @@ public final class KnownSentences {
   private static final int MOST_JOINED = 8;
   private static final String BETWEEN = "; ";
 
-  private static final String WIDE = "[\\u3000-\\u30FF\\u4E00-\\u9FFF\\uFF00-\\uFF60]";
-
-  /** With the spaces that part it from Japanese text. */
-  private static final Pattern HOLE =
-      Pattern.compile("((?<=" + WIDE + ") )?\\{(\\+?)([0-9])}( (?=" + WIDE + "))?");
-
-  private static final Pattern BEGINS_WIDE = Pattern.compile("^" + WIDE);
-  private static final Pattern ENDS_WIDE = Pattern.compile(WIDE + "$");
   private static final Pattern ENDS_SENTENCE = Pattern.compile("[。？]$");
 
   private final SentenceIndex sentences;
@@ -115,41 +101,22 @@ public final class KnownSentences {
   }
 
   private String filled(Found found, int depth) {
-    return HOLE.matcher(found.sentence().japanese())
-        .replaceAll(
-            hole -> {
-              String part = found.part(hole.group(3));
-              boolean words = hole.group(2).equals("+");
-              String said = words ? japanese(part, depth + 1).orElse(part) : part;
-              boolean before = hole.start(1) >= 0 && !(words && BEGINS_WIDE.matcher(said).find());
-              boolean behind = hole.start(4) >= 0 && !(words && ENDS_WIDE.matcher(said).find());
-              return Matcher.quoteReplacement((before ? " " : "") + said + (behind ? " " : ""));
-            });
+    return Bundles.fill(
+        found.sentence().japanese(),
+        found::part,
+        hole -> japanese(found.part(hole), depth + 1).orElse(found.part(hole)));
   }
 
   private static List<Known> read(Class<?> room, List<String> names) {
     List<Known> known = new ArrayList<>();
     for (String name : names) {
-      Properties english = properties(room, name + "_en.properties");
-      Properties japanese = properties(room, name + "_ja.properties");
+      Properties english = Bundles.read(room, name + "_en.properties");
+      Properties japanese = Bundles.read(room, name + "_ja.properties");
       for (String key : english.stringPropertyNames()) {
         SentencePattern pattern = SentencePattern.of(english.getProperty(key));
         known.add(new Known(pattern, japanese.getProperty(key, "")));
       }
     }
     return known;
-  }
-
-  private static Properties properties(Class<?> room, String name) {
-    Properties properties = new Properties();
-    try (InputStream in = room.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("the resource " + name + " is missing");
-      }
-      properties.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-      return properties;
-    } catch (IOException e) {
-      throw new UncheckedIOException(name + " cannot be read", e);
-    }
   }
 }

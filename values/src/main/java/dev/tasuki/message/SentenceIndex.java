@@ -28,8 +28,8 @@ final class SentenceIndex {
 
   /** What a text turned out to be. */
   record Found(Known sentence, List<String> parts) {
-    String part(String hole) {
-      return parts.get(sentence.english().holes().indexOf(hole));
+    String part(int hole) {
+      return parts.get(sentence.english().holes().indexOf(String.valueOf(hole)));
     }
   }
 

@@ -1,14 +1,15 @@
 package dev.tasuki.message;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What hands and runs say of themselves, in the reader's language. They say it in English, so that
- * it is the same for every reader in the history and in what is approved; whoever shows it puts it
- * into words here. A sentence that is not known stays as it is.
+ * Translates finished English by matching it against known sentences. One that is not known stays
+ * as it is.
+ *
+ * <p>Frozen: it serves old histories, the checker's messages and exceptions that have no key yet.
+ * It can mistake data for words, so never give it an author's text. New texts are a {@link Text}.
  */
 public final class Sentences {
   private Sentences() {}
@@ -44,32 +45,8 @@ public final class Sentences {
     static final KnownSentences KNOWN =
         KnownSentences.of(
             Sentences.class,
-            List.of(
-                "sentences",
-                "runs",
-                "hands",
-                "progress",
-                "switches",
-                "coordination",
-                "sandbox",
-                "histories",
-                "causes",
-                "awsactions",
-                "alerts",
-                "workloads",
-                "calls",
-                "callers",
-                "probes",
-                "accounts",
-                "requests",
-                "journal",
-                "slack",
-                "systems",
-                "trials",
-                "drills",
-                "catalogue",
-                "operations"),
-            List.of("phrases"),
+            Bundles.MATCHED,
+            Bundles.MATCHED_PARTS,
             KnownSentences.Semicolons.MAY_BE_DATA);
 
     private Japanese() {}

@@ -2,8 +2,8 @@
  * Text for people in English and Japanese. Every room keeps its own {@code messages_en.properties}
  * and {@code messages_ja.properties}.
  *
- * <p>What is put together in English, since programs read it too, {@link
- * dev.tasuki.message.KnownSentences} finds again for Japanese readers.
+ * <p>A text that is stored, or is shown by another program than the one that made it, is a {@link
+ * dev.tasuki.message.Text}. Start reading there.
  */
 @NullMarked
 package dev.tasuki.message;
