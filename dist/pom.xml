@@ -10,7 +10,7 @@
 
   <artifactId>dist</artifactId>
   <packaging>pom</packaging>
-  <description>The archive that people install: target/tasuki-VERSION.tar.gz.</description>
+  <description>The archive that users install: target/tasuki-VERSION.tar.gz.</description>
 
   <!-- Whose jars go into it, each once; which of them an application takes is said by the list that its module writes. -->
   <dependencies>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>protocol</artifactId>
-  <description>What starter, runs, hands and the command line ask of each other, and what policy answers.</description>
+  <description>What starter, runs, action handlers and the command line ask of each other, and what policy answers.</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>sandbox</artifactId>
-  <description>Everything on one machine: Temporal server, worker, starter and stand-ins for outside systems.</description>
+  <description>Everything on one machine: Temporal server, worker, starter and fakes of external systems.</description>
 
   <dependencies>
     <dependency>
@@ -40,12 +40,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Two protocols of the AWS stand-in. -->
+      <!-- Two protocols of the fake AWS. -->
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-cbor</artifactId>
     </dependency>
     <dependency>
-      <!-- JSON patches and differences, for the Kubernetes stand-in. -->
+      <!-- JSON patches and differences, for the fake Kubernetes. -->
       <groupId>io.fabric8</groupId>
       <artifactId>zjsonpatch</artifactId>
       <version>${fabric8.version}</version>

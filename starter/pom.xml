@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>starter</artifactId>
-  <description>The Micronaut application that people, alerts and systems reach: authenticates, starts, decides, shows runs.</description>
+  <description>The Micronaut application that users, alerts and systems reach: authenticates, starts, decides, shows runs.</description>
 
   <dependencies>
     <dependency>
@@ -113,7 +113,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The starter holds no credentials of targets and none of the hands (docs/develop/architecture.md).</message>
+                  <message>The starter holds no credentials of targets and none of the action handlers (docs/develop/architecture.md).</message>
                   <excludes>
                     <exclude>dev.tasuki:activities</exclude>
                     <exclude>dev.tasuki:aws-services</exclude>

@@ -3,7 +3,7 @@ rule_files: [tasuki.rules.yml]
 evaluation_interval: 1m
 
 tests:
-  - name: a question that two starters export is told once, by runbook and group, and not at once
+  - name: an approval request that two starters export alerts once, by runbook and group, and not at once
     interval: 1m
     input_series:
       - series: 'tasuki_questions_oldest_seconds{instance="one", runbook="node-replace", group="@sre"}'
@@ -18,9 +18,9 @@ tests:
           - exp_labels: { severity: warning, runbook: node-replace, group: "@sre" }
             exp_annotations:
               summary: "node-replace has waited 20m 0s for an answer of @sre"
-              description: "A run asks before it changes anything, and nobody has answered. `tasuki runs --state waiting` lists it, `tasuki show RUN` shows the question and how to answer. Once its time is up the run is held."
+              description: "A run asks before it changes anything, and nobody has answered. `tasuki runs --state waiting` lists it, `tasuki show RUN` shows the approval request and how to answer. When it expires, the run is held."
               summary_ja: "node-replace が @sre の回答を 20m 0s 待っています"
-              description_ja: "実行は変更の前に承認を求めていますが、まだ誰も答えていません。`tasuki runs --state waiting` で一覧し、`tasuki show RUN` で質問と答え方を確かめてください。期限を過ぎると実行は保留中になります。"
+              description_ja: "実行は変更の前に承認を求めていますが、まだ誰も答えていません。`tasuki runs --state waiting` で一覧し、`tasuki show RUN` で承認依頼と回答方法を確かめてください。承認期限を過ぎると実行は保留中になります。"
               runbook_url: https://tasuki.example.com/runbooks/TasukiQuestionWaits
 
   - name: a starter that no longer sees anything neither raises nor hides what another one sees
@@ -38,7 +38,7 @@ tests:
         eval_time: 25m
         exp_samples: []
 
-  - name: runs of which people were not told
+  - name: runs of which responders were not notified
     interval: 1m
     input_series:
       - series: 'tasuki_untold_runs_oldest_seconds{runbook="node-replace", group="@sre"}'
@@ -57,7 +57,7 @@ tests:
         eval_time: 15m
         exp_samples: []
 
-  - name: alerts that start nothing, by reason; strangers and joined alerts are no news
+  - name: alerts that start nothing, by reason; unknown senders and joined alerts do not count
     interval: 1m
     input_series:
       - series: 'tasuki_alerts_total{integration="main", outcome="unauthenticated"}'

@@ -11,9 +11,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.runbook }} has waited {{ $value | humanizeDuration }} for an answer of {{ $labels.group }}"
-          description: "A run asks before it changes anything, and nobody has answered. `tasuki runs --state waiting` lists it, `tasuki show RUN` shows the question and how to answer. Once its time is up the run is held."
+          description: "A run asks before it changes anything, and nobody has answered. `tasuki runs --state waiting` lists it, `tasuki show RUN` shows the approval request and how to answer. When it expires, the run is held."
           summary_ja: "{{ $labels.runbook }} が {{ $labels.group }} の回答を {{ $value | humanizeDuration }} 待っています"
-          description_ja: "実行は変更の前に承認を求めていますが、まだ誰も答えていません。`tasuki runs --state waiting` で一覧し、`tasuki show RUN` で質問と答え方を確かめてください。期限を過ぎると実行は保留中になります。"
+          description_ja: "実行は変更の前に承認を求めていますが、まだ誰も答えていません。`tasuki runs --state waiting` で一覧し、`tasuki show RUN` で承認依頼と回答方法を確かめてください。承認期限を過ぎると実行は保留中になります。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiQuestionWaits
       - alert: TasukiRunHeld
         expr: max by (runbook, group) (tasuki_holds_oldest_seconds) > 5 * 60
@@ -31,9 +31,9 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.runbook }} waits for {{ $labels.group }}, and its message has not reached Slack for {{ $value | humanizeDuration }}"
-          description: "People are waited for and do not know it. Tell {{ $labels.group }}: `tasuki runs` lists what waits, and `tasuki approve` and `tasuki show` work without Slack. The notes in `tasuki show RUN` say what Slack answered. The message is sent again until it is there."
+          description: "Runs wait for responders who were not notified. Tell {{ $labels.group }}: `tasuki runs` lists what waits, and `tasuki approve` and `tasuki show` work without Slack. The notes in `tasuki show RUN` say what Slack answered. The message is sent again until it is there."
           summary_ja: "{{ $labels.runbook }} が {{ $labels.group }} を待っていますが、メッセージが {{ $value | humanizeDuration }} の間 Slack に届いていません"
-          description_ja: "待たれている人がそのことを知りません。{{ $labels.group }} に直接伝えてください。`tasuki runs` で一覧でき、`tasuki approve` と `tasuki show` は Slack がなくても使えます。Slack の応答は `tasuki show RUN` の注記にあります。メッセージは届くまで送り直されます。"
+          description_ja: "実行が対応者を待っていますが、通知が届いていません。{{ $labels.group }} に直接伝えてください。`tasuki runs` で一覧でき、`tasuki approve` と `tasuki show` は Slack がなくても使えます。Slack の応答は `tasuki show RUN` の注記にあります。メッセージは届くまで送り直されます。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiPeopleNotTold
       - alert: TasukiSlackFails
         expr: |
@@ -43,7 +43,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Nothing that Tasuki sends reaches Slack"
-          description: "{{ $value | humanize }} attempts failed within 10 minutes, and none went through. Check Slack itself, the bot's token and scopes, and that the app is in the channel. Runs go on; people answer by `tasuki approve`."
+          description: "{{ $value | humanize }} attempts failed within 10 minutes, and none went through. Check Slack itself, the bot's token and scopes, and that the app is in the channel. Runs continue; approvers can use `tasuki approve`."
           summary_ja: "Tasuki のメッセージが Slack にまったく届いていません"
           description_ja: "10 分間に {{ $value | humanize }} 回失敗し、一度も成功していません。Slack の状態、ボットのトークンと権限、アプリがチャンネルに参加しているかを確かめてください。実行は続いており、`tasuki approve` で答えられます。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiSlackFails
@@ -59,7 +59,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Alerts of {{ $labels.integration }} start nothing: {{ $labels.outcome }}"
-          description: "A runbook answers these alerts, or their sender showed no good token, and nothing was started. The starter's audit log names alert, runbook and reason. Mend the token, the labels, or `alerts` and `policy.may` in tasuki.yml."
+          description: "A runbook answers these alerts, or their sender showed no good token, and nothing was started. The starter's audit log names alert, runbook and reason. Fix the token, the labels, or `alerts` and `policy.may` in tasuki.yml."
           summary_ja: "{{ $labels.integration }} のアラートから何も開始されません: {{ $labels.outcome }}"
           description_ja: "対応するランブックがあるのに、またはトークンが正しくないために、何も開始されませんでした。アラート、ランブック、理由は starter の監査ログにあります。トークン、ラベル、tasuki.yml の `alerts` と `policy.may` を直してください。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiAlertsRefused
@@ -68,7 +68,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A breaker holds back alerts of {{ $labels.integration }}: {{ $labels.outcome }}"
-          description: "A runbook was started too often on one target, or its own change seems to bring its alert back. `tasuki breakers` lists what is open, with the command that closes it; people can start the runbook at any time."
+          description: "A runbook was started too often on one target, or its own change seems to bring its alert back. `tasuki breakers` lists what is open, with the command that closes it; users can start the runbook at any time."
           summary_ja: "ブレーカーが {{ $labels.integration }} のアラートを止めています: {{ $labels.outcome }}"
           description_ja: "同じ対象でランブックが何度も開始されたか、その変更が同じアラートを招いているようです。`tasuki breakers` で一覧と閉じるコマンドを確かめてください。手動ではいつでも開始できます。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiAlertsHeldBack
@@ -108,16 +108,16 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Nobody sees how runs stand: no starter has learnt it from Temporal for 10 minutes"
-          description: "Alerts about questions and held runs are silent meanwhile. See that a starter runs and is scraped, and that Temporal answers; the starter's log says what Temporal refused."
+          description: "Alerts about approval requests and held runs are silent meanwhile. See that a starter runs and is scraped, and that Temporal answers; the starter's log says what Temporal refused."
           summary_ja: "実行の状態が分かりません。starter は 10 分間 Temporal から状態を得ていません"
-          description_ja: "その間、質問や保留のアラートは鳴りません。starter が動いて監視されているか、Temporal が応答するかを確かめてください。Temporal が拒んだ内容は starter のログにあります。"
+          description_ja: "その間、承認依頼や保留のアラートは鳴りません。starter が動いて監視されているか、Temporal が応答するかを確かめてください。Temporal が拒んだ内容は starter のログにあります。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiRunsNotSeen
       - alert: TasukiOutcomeUnknown
         expr: sum by (system) (increase(tasuki_attempts_unknown_total[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Answers to changes in {{ $labels.system }} were lost"
-          description: "A worker died or a connection was cut while something was changed. Runs find out what happened, or ask; look whether workers are being killed, for example for want of memory, or the way to {{ $labels.system }} is bad."
+          description: "A worker died or a connection was cut while something was changed. Runs find out what happened, or ask; check whether workers are being killed, for example for lack of memory, or the connection to {{ $labels.system }} is bad."
           summary_ja: "{{ $labels.system }} への変更の応答が失われました"
           description_ja: "変更中に worker が落ちたか、接続が切れました。実行は何が起きたかを自ら確かめるか、人に尋ねます。worker がメモリ不足などで落とされていないか、{{ $labels.system }} への経路に問題がないかを確かめてください。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiOutcomeUnknown
@@ -138,7 +138,7 @@ groups:
           summary: "A lock has been held for {{ $value | humanizeDuration }} while runs wait for locks"
           description: "`tasuki locks` lists who has which lock and who waits. Answer what the holder waits for, or take the lock from it: `tasuki locks take KEY --reason TEXT`."
           summary_ja: "ロックが {{ $value | humanizeDuration }} 保持されており、ロックを待つ実行があります"
-          description_ja: "`tasuki locks` で保持者と待ち行列を確かめてください。保持者が待っている質問に答えるか、`tasuki locks take KEY --reason TEXT` でロックを取り上げてください。"
+          description_ja: "`tasuki locks` で保持者と待ち行列を確かめてください。保持者が待っている承認依頼に回答するか、`tasuki locks take KEY --reason TEXT` でロックを取り上げてください。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiLockHeldLong
       - alert: TasukiBundleRefused
         expr: max(tasuki_bundle_refused) == 1

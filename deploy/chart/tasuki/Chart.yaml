@@ -1,6 +1,6 @@
 apiVersion: v2
 name: tasuki
-description: Runbooks as Temporal workflows, with a worker for each pool and the starter that people, alerts and Slack reach.
+description: Runbooks as Temporal workflows, with a worker for each pool and the starter that users, alerts and Slack reach.
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT

@@ -40,7 +40,7 @@ starter:
   replicas: 1
   secrets: []                   # names of Secrets; each key is a file, which tasuki.yml names as file:/run/secrets/SECRET/KEY
   serviceAccountAnnotations: {} # such as a role that may write the journal's bucket, and nothing else
-  tlsSecret: ""                 # its certificate, a Secret of type kubernetes.io/tls: the starter takes people's tokens over HTTPS only
+  tlsSecret: ""                 # its certificate, a Secret of type kubernetes.io/tls: the starter accepts user tokens over HTTPS only
   ingress:                      # set its annotations so that it speaks HTTPS to the starter too, once that has a certificate
     enabled: false
     className: ""

@@ -23,7 +23,7 @@ spec:
   automountServiceAccountToken: {{ .token }}
   # A Service called "tasuki-starter" would set TASUKI_STARTER_PORT, which is a key of tasuki.yml.
   enableServiceLinks: false
-  # A worker gives its hands 10 s to come to an end; what they had begun is settled by the next worker.
+  # A worker gives its action handlers 10 s to finish; what they had begun is settled by the next worker.
   terminationGracePeriodSeconds: 45
   securityContext:
     runAsNonRoot: true

@@ -8,7 +8,7 @@ temporal:
 
 links:                               # what people click in messages
   temporal-ui: http://localhost:8233 # <-- Temporal's Web UI
-  starter: http://localhost:8080     # <-- where people reach the starter
+  starter: http://localhost:8080     # <-- where users reach the starter
 
 runbooks: []                         # <-- folders with runbooks of your own, such as [runbooks]
 # shipped: [nodes, pods]             # only these of the shipped runbooks or categories; left out: all

@@ -76,7 +76,7 @@ command_line() {
   audit | check | describe | runbooks) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
   *) exec "$java_home/bin/java" "$@" ;; # loads other classes than most commands
   esac
-  # Moved into place once it is whole: Java would never mend half a one.
+  # Moved into place once it is whole: Java would never repair a partial one.
   code=0
   "$java_home/bin/java" "-XX:ArchiveClassesAtExit=$archive.$$" "$@" || code=$?
   mv "$archive.$$" "$archive" 2>/dev/null || :

@@ -89,7 +89,7 @@ public record PagerEventHand(Systems systems) implements PreparingHand<Input, Ou
           .filter(incident -> !incident.instant("/created_at").isBefore(Instant.parse(sent)))
           .map(incident -> incident.id("/id"));
     } catch (SystemFailure | RunbookException e) {
-      LOG.warn("paging again without a look at the incident: {}", e.getMessage());
+      LOG.warn("paging again without checking the incident: {}", e.getMessage());
       return Optional.empty();
     }
   }

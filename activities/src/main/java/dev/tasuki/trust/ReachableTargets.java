@@ -102,7 +102,7 @@ public final class ReachableTargets implements Trust.TargetRule {
         .noneMatch(target -> place.apply(target).equals(name))) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_ALLOWED,
-          "integration \"%s\" may not name \"%s\"; add it to alerts.%s.targets in tasuki.yml, or mend the label"
+          "integration \"%s\" may not name \"%s\"; add it to alerts.%s.targets in tasuki.yml, or fix the label"
               .formatted(integration, name, integration));
     }
   }

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** A sandbox with a Web UI, and runs of the shipped recovery in the states that people meet. */
+/** A sandbox with a Web UI, and runs of the shipped recovery in the states that users see. */
 final class ShownRuns implements AutoCloseable {
   private static final int NODES = 30;
   private static final String SHIPPED = "runbook-defs/library/nodes/node-replace/node-replace.yaml";

@@ -104,6 +104,6 @@ final class CheckupsTest {
               throw new IllegalStateException("oops");
             });
     assertThat(checkups(Duration.ofSeconds(30)).run(List.of(broken)).getFirst().text())
-        .contains("a mistake of Tasuki", "oops");
+        .contains("an internal error", "oops");
   }
 }

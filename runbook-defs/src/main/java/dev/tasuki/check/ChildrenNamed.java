@@ -20,8 +20,8 @@ final class ChildrenNamed implements Rule {
         subject.warning(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(run, "run"),
-            "a runbook that is chosen while the run goes on is only proposed to people, unless another step names it",
-            "write \"mode: propose\", so that people start it, or name the runbook by its id");
+            "a runbook that is chosen during the run is only proposed to responders, unless another step names it",
+            "write \"mode: propose\", so that a responder starts it, or name the runbook by its id");
       }
     }
   }

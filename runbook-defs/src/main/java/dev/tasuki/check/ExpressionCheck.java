@@ -171,7 +171,7 @@ final class ExpressionCheck {
         subject.error(
             RunbookError.SECRET_EXPOSED,
             scalar.placeOf(offset + result.secretAt().getAsInt(), 1),
-            "an expression works with a secret, which only its hand may see",
+            "an expression uses a secret, which only the action handler may see",
             "pass it on as it is, \"${…}\" and nothing beside it, to an input of type secret");
         return Optional.empty();
       }

@@ -44,7 +44,7 @@ final class FormsAnswerable implements Rule {
     return NearestName.of(who.getFirst(), configuration.people().groups().keySet())
         .filter(this::hasMembers)
         .map(name -> "did you mean \"%s\"?".formatted(name))
-        .orElse("ask another group, or add people to it under \"people\" in tasuki.yml");
+        .orElse("ask another group, or add members to it under \"people\" in tasuki.yml");
   }
 
   /** A group in which somebody is, or a person. */

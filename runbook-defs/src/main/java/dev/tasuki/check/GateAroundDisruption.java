@@ -20,8 +20,8 @@ final class GateAroundDisruption implements Rule {
                       "the step \"%s\" is %s and has no gate around it"
                           .formatted(node.step().name(), risk.word()),
                       node.unwinding()
-                          ? "add \"gate: QUESTION\" to the step or group that this \"undo\" or \"finally\" belongs to"
-                          : "add \"gate: QUESTION\" to it, or to a group around it"));
+                          ? "add \"gate: TEXT\" to the step or group that this \"undo\" or \"finally\" belongs to"
+                          : "add \"gate: TEXT\" to it, or to a group around it"));
     }
   }
 }

@@ -49,7 +49,7 @@ final class GatesPassable implements Rule {
       check(subject, node, node.step().gate().orElseThrow()).ifPresent(found::add);
     }
     boolean stays = shipped && found.stream().filter(Unpassable::everywhere).count() < gated.size();
-    String hint = "add people to the group, or a rule under \"policy\" in tasuki.yml";
+    String hint = "add members to the group, or a rule under \"policy\" in tasuki.yml";
     for (Unpassable gate : found) {
       if (gate.everywhere() && !stays) {
         subject.error(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
@@ -129,7 +129,7 @@ final class GatesPassable implements Rule {
                   target.name(),
                   rule.number(),
                   String.join(", ", rule.approvers()),
-                  members.size() == 1 ? "is 1 person" : "are " + members.size() + " people"));
+                  members.size() == 1 ? "is 1 member" : "are " + members.size() + " members"));
     } else if (members.size() == rule.number()) {
       subject.warning(
           RunbookError.GATE_UNPASSABLE,

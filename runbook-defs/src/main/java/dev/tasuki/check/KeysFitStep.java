@@ -37,7 +37,7 @@ final class KeysFitStep implements Rule {
                     RunbookError.KEY_MISSING,
                     subject.sources().place(node.step()),
                     text + " needs an id",
-                    "add \"id: NAME\": people approve, answer, skip and undo it by this name"));
+                    "add \"id: NAME\": responders approve, answer, skip and undo the step by this name"));
   }
 
   private static String whatNeedsId(Subject subject, Step step) {
@@ -49,7 +49,7 @@ final class KeysFitStep implements Rule {
     }
     return switch (step) {
       case Step.Run _, Step.Block _ -> "a step that runs another file";
-      case Step.Ask _ -> "a step that asks people";
+      case Step.Ask _ -> "a step with a form";
       case Step.Loop _ -> "a loop";
       case Step.Leaf _, Step.Composite _ -> "";
     };

@@ -28,8 +28,7 @@ final class PremiseSaid implements Rule {
     subject.warning(
         RunbookError.PREMISE_MISSING,
         subject.sources().place(alert.get()),
-        "an alert starts this runbook, and nothing reads whether its reason is still true when"
-            + " people have answered",
+        "an alert starts this runbook, and nothing checks after the approval whether the problem still exists",
         "say what must still be true, such as premise: [ node-not-ready: { node:"
             + " \"${params.node}\" } ]");
   }

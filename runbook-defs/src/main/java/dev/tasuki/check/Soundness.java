@@ -67,6 +67,6 @@ final class Soundness {
             place,
             "the %s \"%s\"%s has errors, so that this cannot run either"
                 .formatted(use.kind().word(), use.id(), where))
-        .withHint("mend that file first");
+        .withHint("fix that file first");
   }
 }

@@ -12,7 +12,7 @@ public final class RunbookSkeleton {
   public static String runbook(String id) {
     return """
     runbook: %s
-    title: Say in a few words what this mends
+    title: Say in a few words what this fixes
     category: pod
     owner: "@sre"
     summary: >-
@@ -34,7 +34,7 @@ public final class RunbookSkeleton {
 
     act:
       - assert: steps.before.replicas > 0
-        message: ${params.name} is scaled to nothing; there is nothing to mend.
+        message: ${params.name} is scaled to nothing; there is nothing to fix.
         on-failure: hold
 
     verify:

@@ -183,7 +183,7 @@ public final class Linker {
           Problem.warning(
               RunbookError.FILE_UNKNOWN,
               parsed.sources().place(finish, "finish", "next"),
-              "there is no runbook \"%s\" that people could go on with".formatted(id)),
+              "there is no runbook \"%s\" to propose as the next one".formatted(id)),
           id,
           directory.runnableIds(),
           "ids");

@@ -63,7 +63,7 @@ final class FlowParser {
       file.misplaced(
           reader,
           "next",
-          "\"next\" proposes a runbook to people; that goes with \"outcome: handed-over\"");
+          "\"next\" proposes a runbook to responders, so it needs \"outcome: handed-over\"");
     }
     if (reader.find("next").isEmpty()) {
       file.misplaced(reader, "with", "\"with\" gives parameters to \"next\", which is not there");

@@ -13,7 +13,7 @@ final class ForeignKeys {
               "retry", "transient errors are retried by the action's rules until \"timeout\""),
           Map.entry(
               "retries", "transient errors are retried by the action's rules until \"timeout\""),
-          Map.entry("name", "write \"id\" (for expressions) or \"title\" (for people)"),
+          Map.entry("name", "write \"id\" (for expressions) or \"title\" (for readers)"),
           Map.entry("if", "write \"when\""),
           Map.entry("uses", "write \"action\""),
           Map.entry("inputs", "write \"with\""),

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  */
 public enum StepKey {
   ID("id", Where.ALL, "The step's name, unique in the file, in camelCase."),
-  TITLE("title", Where.ALL, "What people read instead of the id."),
+  TITLE("title", Where.ALL, "The title that is shown instead of the id."),
   WHEN("when", Where.ALL, "An expression; if it is false, the step is skipped."),
   ON_FAILURE(
       "on-failure",
@@ -38,7 +38,10 @@ public enum StepKey {
       Where.ACTION_OR_GROUP,
       "How long all attempts of an action, or a whole group, may take."),
   ON_TIMEOUT("on-timeout", Where.LATE, "What follows if it is late: hold, continue or undo."),
-  GATE("gate", Where.COVERING, "The question that people approve before anything changes."),
+  GATE(
+      "gate",
+      Where.COVERING,
+      "The approval request that must be approved before anything changes."),
   GUARDS("guards", Where.COVERING, "Guards, read afresh before every disruptive change inside."),
   LOCK("lock", Where.COVERING, "A name, or several, that one run holds at a time."),
   TARGET("target", Where.COVERING, "Another configured cluster or account than the run's."),
@@ -59,7 +62,7 @@ public enum StepKey {
       Where.GROUP,
       "Runs the steps for each item: { in, as, at-most, max, stop-after }."),
   OTHERWISE("otherwise", Where.CHOOSE, "The steps if no case holds; may be []."),
-  MESSAGE("message", Where.ASSERT, "What people read if it does not hold.");
+  MESSAGE("message", Where.ASSERT, "The message that is shown if it does not hold.");
 
   private enum Where {
     ALL,

@@ -26,7 +26,7 @@ record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> ter
     SYMPTOMS(2, "one of its symptoms has %s"),
     TRIGGERS(1.5, "its trigger has %s"),
     SUMMARY(1, "its summary or category has %s"),
-    EXAMPLES(1, "people describe its trouble with %s");
+    EXAMPLES(1, "its symptoms are often described with %s");
 
     private final double weight;
     private final String reason;

@@ -91,7 +91,7 @@ final class GatesPassableTest {
   void aTargetOfNobodyHasNobodyWhoPasses() throws IOException {
     assertThat(problems("", PEOPLE.formatted("@none")))
         .containsExactly(
-            "WARNING TSK219: nobody can pass the gate of \"drain\" (disruptive) on prod-a: 1 of @owner must approve, and there are 0 people");
+            "WARNING TSK219: nobody can pass the gate of \"drain\" (disruptive) on prod-a: 1 of @owner must approve, and there are 0 members");
   }
 
   @Test

@@ -71,16 +71,17 @@ final class LanguageSchema {
   private void runbook() {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("runbook", id(FileKind.RUNBOOK.meaning(), SchemaParts.KEBAB));
-    keys.put("title", text("What people read."));
+    keys.put("title", text("The text that is shown."));
     keys.put("category", text("A word to find it by, such as node."));
     keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
     keys.put("summary", text("What it is for, in a sentence or two."));
-    keys.put("symptoms", list("What people see; the search reads it.", text("A short phrase.")));
+    keys.put(
+        "symptoms", list("What responders observe; used by the search.", text("A short phrase.")));
     keys.put("target", word("The kind of place a run has.", Keywords.TARGETS.keySet()));
     keys.put(
         "max-duration",
         duration(
-            "How long it may work, without waits, people and holds; then it is held before its next"
+            "How long it may work, not counting waits, approvals, forms and holds; then it is held before its next"
                 + " change. 2h if left out."));
     keys.put("parameters", parameters());
     keys.put("triggers", list("What starts it without a person.", ref("trigger")));
@@ -89,8 +90,7 @@ final class LanguageSchema {
     keys.put(
         "premise",
         list(
-            "Guards that say what must still be true. Read before people are asked, once they have"
-                + " answered, and before the first changes; if one fails, the run ends as no-action.",
+            "Guards that say what must still be true. Read before approvers are asked, once they have answered, and before the first changes; if one fails, the run ends as no-action.",
             ref("guardUse")));
     keys.put("finally", list(StepKey.FINALLY.meaning(), ref("step")));
     keys.put("on-failure", word("The default of all steps.", Keywords.ON_FAILURE.keySet()));
@@ -128,7 +128,7 @@ final class LanguageSchema {
   private void part(FileKind kind) {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put(kind.word(), id(kind.meaning(), SchemaParts.KEBAB));
-    keys.put("title", text("What people read; the id if left out."));
+    keys.put("title", text("The title that is shown; the id if left out."));
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put("parameters", parameters());
     keys.put("steps", list("What it does.", ref("step")));
@@ -149,7 +149,7 @@ final class LanguageSchema {
         schema(
             "type", word("What it holds.", Keywords.TYPES.keySet()),
             "of", word("What a list holds.", Keywords.TYPES.keySet()),
-            "description", text("What people read."),
+            "description", text("The text that is shown."),
             "default", anything(preset),
             "optional", bool("It may be absent: expressions see an optional."),
             "choices",

@@ -165,14 +165,14 @@ final class StepSchema {
     definitions.put(
         "group",
         id(
-            "A group of people, in quotes: \"@platform-sre\".",
+            "A group of users, in quotes: \"@platform-sre\".",
             "^@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)$"));
     definitions.put(
         "undoNone",
         object(
             "Nothing can or need be taken back.",
             List.of("none"),
-            schema("none", text("Why not; people read it."))));
+            schema("none", text("Why not; shown to approvers."))));
     definitions.put(
         "giveUp",
         object(
@@ -180,14 +180,14 @@ final class StepSchema {
             List.of("when", "message"),
             schema(
                 "when", text("An expression over \"result\"."),
-                "message", text("What people read; templates over \"result\"."))));
+                "message", text("The message that is shown; templates over \"result\"."))));
     definitions.put(
         "gate",
         object(
             "A gate in full.",
             List.of("ask"),
             schema(
-                "ask", text("The question."),
+                "ask", text("The text of the approval request."),
                 "approvers", list("One approval more by each of these groups.", ref("group")),
                 "expires", duration("How long it stays open; at most what policy says."),
                 "on-denied", word("What follows a no.", Keywords.ON_DENIED.keySet()))));
@@ -215,7 +215,7 @@ final class StepSchema {
             List.of("when", "steps"),
             schema(
                 "when", text("An expression."),
-                "title", text("What people read."),
+                "title", text("The text that is shown."),
                 "steps", ref("steps"))));
     definitions.put(
         "ask",
@@ -223,12 +223,11 @@ final class StepSchema {
             StepKind.ASK.meaning(),
             List.of("text", "who"),
             schema(
-                "text", text("What people are asked or have to do."),
+                "text", text("What responders are asked, or have to do."),
                 "who",
                     atLeastOne(
                         list(
-                            "Groups, anybody of whom answers; or templates that give groups or"
-                                + " people.",
+                            "Groups, anybody of whom answers; or templates that give groups or users.",
                             schema(
                                 "anyOf",
                                 List.of(
@@ -243,8 +242,8 @@ final class StepSchema {
             List.of("outcome", "message"),
             schema(
                 "outcome", word("How it ended.", Keywords.OUTCOMES.keySet()),
-                "message", text("What people read."),
-                "next", text("With handed-over: the runbook that is proposed to people."),
+                "message", text("The text that is shown."),
+                "next", text("With handed-over: the runbook that is proposed to responders."),
                 "with", schema("description", "Parameters of next.", "type", "object"))));
     Map<String, Object> probe =
         object(

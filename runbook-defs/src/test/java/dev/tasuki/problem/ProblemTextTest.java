@@ -162,7 +162,7 @@ class ProblemTextTest {
 
   @Test
   void sentencesWithSemicolonsBetweenThemAreToldOneAfterTheOther() {
-    assertThat(ja("did you mean \"Node\"?; remove it; mend that file first"))
+    assertThat(ja("did you mean \"Node\"?; remove it; fix that file first"))
         .isEqualTo("「Node」の間違いではありませんか？削除してください。先にそのファイルを直してください");
   }
 

@@ -39,7 +39,7 @@ final class SandboxCluster implements AutoCloseable {
     kubernetes.addStatefulSet(Manifests.statefulSet(NAMESPACE, "orders", 2));
     kubernetes.addBudget(Manifests.budget(NAMESPACE, BUDGET, "web", cluster.needed()));
     if (!Await.until(PATIENCE, cluster::allPodsRun)) {
-      throw new IllegalStateException("the pods of the stand-in do not start");
+      throw new IllegalStateException("the pods of the fake cluster do not start");
     }
     return cluster;
   }

@@ -60,7 +60,7 @@ public enum RunbookError {
   UNUSED("TSK213", AUTHOR, "Something is declared and never used."),
   LOCK_MISSING("TSK214", AUTHOR, "A disruptive step has no lock around it."),
   EVIDENCE_MISSING("TSK215", AUTHOR, "No evidence surely stands before an irreversible step."),
-  SECRET_EXPOSED("TSK216", AUTHOR, "A secret goes where people or files could show it."),
+  SECRET_EXPOSED("TSK216", AUTHOR, "A secret is used where a message or a file could expose it."),
   RISK_LOWERED("TSK217", AUTHOR, "A step says that it risks less than the catalogue knows."),
   STEP_UNREACHABLE("TSK218", AUTHOR, "A step can never run."),
   GATE_UNPASSABLE("TSK219", AUTHOR, "A gate that nobody can pass under the configured policy."),
@@ -92,10 +92,11 @@ public enum RunbookError {
   NOT_ALLOWED("TSK311", REFUSED, "The caller may not do this."),
   NOT_APPROVER("TSK312", REFUSED, "The person is in none of the groups that may decide."),
   REQUESTER_EXCLUDED("TSK313", REFUSED, "Who asked for a change cannot approve it."),
-  QUESTION_CLOSED("TSK314", REFUSED, "The question is answered, expired, or not open."),
+  QUESTION_CLOSED(
+      "TSK314", REFUSED, "The approval request or form is already answered, expired, or not open."),
   QUESTION_CHANGED(
-      "TSK315", REFUSED, "The decision is about an older question than the one that is open."),
-  ALREADY_DECIDED("TSK316", REFUSED, "This person has already decided this question."),
+      "TSK315", REFUSED, "The decision is for an earlier approval request than the open one."),
+  ALREADY_DECIDED("TSK316", REFUSED, "This approver has already answered this approval request."),
   NOT_HELD("TSK317", REFUSED, "The step is not held, or does not offer this way on."),
   REASON_MISSING("TSK318", REFUSED, "This command needs a reason."),
   TARGET_NOT_ALLOWED(
@@ -143,10 +144,12 @@ public enum RunbookError {
   INCIDENT_REFUSED(
       "TSK351", REFUSED, "The incident does not take this command now, or not from this caller."),
   CLOSING_REFUSED(
-      "TSK352", REFUSED, "A run, a debt, a leftover or an outside duty keeps the incident open."),
+      "TSK352",
+      REFUSED,
+      "A run, a failed rollback, a cleanup item or a regulatory notification is still open."),
   // Targets.
   TARGET_TRANSIENT(
-      "TSK401", TRANSIENT, "The target had passing trouble; the request had no effect."),
+      "TSK401", TRANSIENT, "The target failed temporarily; the request had no effect."),
   TARGET_UNSENT(
       "TSK402", TRANSIENT, "The target could not be reached; the request was never sent."),
   TARGET_THROTTLED("TSK403", THROTTLED, "The target asks to slow down."),
@@ -167,7 +170,7 @@ public enum RunbookError {
   CANCELLED("TSK413", REFUSED, "The step was cancelled before it changed anything more."),
   ASSERT_FAILED("TSK414", REFUSED, "What an assert asks for does not hold."),
   ACTION_WITHOUT_HAND(
-      "TSK415", REFUSED, "This version has a contract of the action, but nothing that does it."),
+      "TSK415", REFUSED, "This version has the contract of the action, but no handler for it."),
   STEP_STOPPED("TSK416", REFUSED, "A loop began no more items after too many went wrong."),
   LOCK_BUSY("TSK417", REFUSED, "A lock was not free in time."),
   CHILD_FAILED("TSK418", REFUSED, "A runbook that this one runs did not come to a good end."),

@@ -101,7 +101,7 @@ final class Polling {
       missed(e.getStatus());
     } catch (RuntimeException e) {
       // The schedule would end silently.
-      LOG.error("{}: looking at Temporal failed", RunbookError.INTERNAL_ERROR.id(), e);
+      LOG.error("{}: checking Temporal failed", RunbookError.INTERNAL_ERROR.id(), e);
     }
   }
 

@@ -48,7 +48,7 @@ public final class ReadMetric {
           @Preset("Average")
           @Bounds(pattern = "Average|Sum|Minimum|Maximum|SampleCount|p[0-9]{1,2}([.][0-9]{1,2})?")
           String statistic,
-      @Describe(value = "How far back from each look.", example = "1h")
+      @Describe(value = "How far back each read goes.", example = "1h")
           @Preset("15m")
           @Bounds(min = "1m", max = "455d")
           Duration window,

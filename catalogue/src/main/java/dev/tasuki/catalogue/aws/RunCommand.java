@@ -77,7 +77,7 @@ public final class RunCommand {
       @Describe(value = "Id of the command.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")
           String commandId,
-      @Describe(value = "It ended well on all instances.", example = "true")
+      @Describe(value = "It succeeded on all instances.", example = "true")
           @SaysWhatIsLeft("the command may have failed")
           boolean ok,
       @Describe(

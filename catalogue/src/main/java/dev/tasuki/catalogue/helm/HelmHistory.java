@@ -56,7 +56,7 @@ public final class HelmHistory {
           Duration within) {}
 
   public record Output(
-      @Describe(value = "helm ended well, and its answer could be read.", example = "true")
+      @Describe(value = "helm succeeded, and its output could be read.", example = "true")
           boolean ok,
       @Describe(
               value = "The newest first, at most 20.",
@@ -69,9 +69,7 @@ public final class HelmHistory {
                   "The newest revision that was deployed once and is not the newest of all; 0 for none.",
               example = "6")
           long previousGood,
-      @Describe(
-              value = "What helm wrote where it did not end well.",
-              example = "Error: release: not found")
+      @Describe(value = "The output of helm if it failed.", example = "Error: release: not found")
           @Bounds(max = "16384")
           String text,
       @SameAs(RunJob.Output.class) String job) {

@@ -52,7 +52,7 @@ public final class HelmRollback {
 
   public record Output(
       @Describe(
-              value = "helm ended well: the release is at that revision's state.",
+              value = "helm succeeded: the release is at that revision's state.",
               example = "true")
           @SaysWhatIsLeft("helm may have failed")
           boolean ok,

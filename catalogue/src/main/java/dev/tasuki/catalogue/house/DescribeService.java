@@ -14,7 +14,7 @@ public final class DescribeService {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("service.describe", Input.class, Output.class)
           .summary(
-              "Reads what the service catalogue knows of a service, and whom its trouble reaches.")
+              "Reads a service's entry in the service catalogue, and who is affected when it fails.")
           .integration("service catalogue: read")
           .manual("Look up ${input.name} in the service catalogue")
           .build();
@@ -45,10 +45,12 @@ public final class DescribeService {
           List<String> dependsOn,
       @Describe(value = "Services that need it.", example = "[ shop ]") @Bounds(max = "100")
           List<String> usedBy,
-      @Describe(value = "External parties that its trouble reaches.", example = "[ Example Bank ]")
+      @Describe(
+              value = "External parties that are affected when it fails.",
+              example = "[ Example Bank ]")
           @Bounds(max = "50")
           List<String> partners,
-      @Describe(value = "Whom its trouble reaches, in words.", example = "all customers")
+      @Describe(value = "Who is affected when it fails, in words.", example = "all customers")
           @Bounds(max = "512")
           String users,
       @Describe(value = "Where more is said.", example = "https://catalogue.example.com/checkout")

@@ -29,7 +29,7 @@ public final class MatchRunbooks {
           @Preset("")
           @Bounds(max = "63")
           String category,
-      @Describe(value = "What people say is wrong.", example = "checkout fails")
+      @Describe(value = "The symptoms, as they were reported.", example = "checkout fails")
           @Preset("")
           @Bounds(max = "1000")
           String text,

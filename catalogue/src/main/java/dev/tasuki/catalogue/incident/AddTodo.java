@@ -12,7 +12,7 @@ import java.time.Instant;
 public final class AddTodo {
   public static final ActionContract<Input, UpdateIncident.Output> CONTRACT =
       ActionContract.change("incident.todo", Input.class, UpdateIncident.Output.class)
-          .summary("Adds to an incident something that is to prevent a repeat.")
+          .summary("Adds an action item to an incident.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .inverse(UpdateIncident.CONTRACT.inverse())

@@ -37,10 +37,11 @@ public final class GetIncident {
           String phase,
       @Describe(value = "Since when it is in this phase.", example = "2026-11-22T09:10:00Z")
           Instant phaseSince,
-      @Describe(value = "When the trouble was noticed.", example = "2026-11-22T08:00:00Z")
+      @Describe(value = "When the problem was detected.", example = "2026-11-22T08:00:00Z")
           Instant detected,
       @Describe(
-              value = "Who commands; until somebody has answered, who is called.",
+              value =
+                  "The incident commander; until somebody acknowledges, whoever is being paged.",
               example = "hanako")
           @Bounds(max = "63")
           String commander,

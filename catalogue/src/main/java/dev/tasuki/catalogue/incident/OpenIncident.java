@@ -55,7 +55,7 @@ public final class OpenIncident {
           @Bounds(max = "1000")
           String why,
       @Describe(
-              value = "There are signs of an attacker: the CSIRT is called too.",
+              value = "There are signs of an attacker: the CSIRT is paged too.",
               example = "false")
           @Preset("false")
           boolean security,

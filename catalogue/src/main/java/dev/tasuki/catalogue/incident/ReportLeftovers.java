@@ -16,7 +16,7 @@ import java.util.List;
 public final class ReportLeftovers {
   public static final ActionContract<Input, UpdateIncident.Output> CONTRACT =
       ActionContract.change("incident.found", Input.class, UpdateIncident.Output.class)
-          .summary("Tells an incident what was looked for, and what of it is still there.")
+          .summary("Records on an incident what was checked, and which cleanup items remain.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .inverse(UpdateIncident.CONTRACT.inverse())

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class UpdateIncident {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("incident.update", Input.class, Output.class)
-          .summary("Gives an incident a command, such as a fact, news or a link.")
+          .summary("Records a fact, a status update, a link or another change on an incident.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .needsNoUndo("The log of an incident stays; it changes no system.")
@@ -43,9 +43,7 @@ public final class UpdateIncident {
   private UpdateIncident() {}
 
   public record Input(
-      @Describe(value = "The command, as people type it.", example = "fact")
-          @Constant
-          @Bounds(max = "16")
+      @Describe(value = "What to record.", example = "fact") @Constant @Bounds(max = "16")
           String op,
       @Describe(value = "The id of the incident.", example = "INC-2026-0142")
           @Targets
@@ -53,7 +51,7 @@ public final class UpdateIncident {
           String id,
       @Describe(
               value =
-                  "The severity (a run only raises it), the phase, whom to call, the name of the link or field, the title of the evidence, the run to join, the trigger of outside duties, or the number of the todo. None for `fact`, `news` and `close`.",
+                  "The severity (a run only raises it), the phase, whom to page, the name of the link or field, the title of the evidence, the run to join, the trigger of regulatory notifications, or the number of the action item. None for `fact`, `news` and `close`.",
               example = "ticket")
           @Preset("")
           @Bounds(max = "300")

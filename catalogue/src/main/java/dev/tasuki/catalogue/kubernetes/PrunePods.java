@@ -53,7 +53,7 @@ public final class PrunePods {
           @Preset("10m")
           @Bounds(min = "0s", max = "30d")
           Duration olderThan,
-      @Describe(value = "Also those that ended well.", example = "false") @Preset("false")
+      @Describe(value = "Also delete pods that succeeded.", example = "false") @Preset("false")
           boolean succeeded) {}
 
   public record Output(

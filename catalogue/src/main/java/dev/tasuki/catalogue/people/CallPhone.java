@@ -21,13 +21,13 @@ public final class CallPhone {
 
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("phone.call", Input.class, Output.class)
-          .summary("Calls a person and reads a message out.")
+          .summary("Phones a user and reads out a message.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
           .timing(
               Timing.ofChange(TargetKind.NONE)
                   .lasting(Duration.ofMinutes(5), Duration.ofMinutes(15)))
-          .needsNoUndo("A call to people stays; it changes no system.")
+          .needsNoUndo("A phone call cannot be taken back; it changes no system.")
           .integration("telephony: place calls")
           .approvalRestsOn(NUMBER)
           .manual("Call ${input.person}: ${input.message}")

@@ -35,7 +35,7 @@ public final class DoTask {
               Timing.ofChange(Duration.ofSeconds(10), Duration.ZERO)
                   .lasting(Duration.ofSeconds(45), Duration.ofDays(7)))
           .inverse(Inverse.ByAction.of(NAME, "text", "who").setting(TAKES_BACK, true))
-          .integration("Tasuki: its questions to people")
+          .integration("Tasuki: its forms")
           .manual("By hand: ${input.text}")
           .build();
 

@@ -18,7 +18,7 @@ import java.util.List;
 public final class NotifyPeople {
   public static final ActionContract<Input, PostMessage.Output> CONTRACT =
       ActionContract.change("people.notify", Input.class, PostMessage.Output.class)
-          .summary("Tells people something in Slack, each in their language.")
+          .summary("Notifies users in Slack, each in their own language.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
           .timing(PostMessage.CONTRACT.timing())

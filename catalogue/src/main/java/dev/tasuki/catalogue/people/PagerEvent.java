@@ -18,10 +18,11 @@ import java.util.List;
 public final class PagerEvent {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("pager.event", Input.class, Output.class)
-          .summary("Pages people, or tells the pager that an incident is acknowledged or resolved.")
+          .summary(
+              "Pages responders, or tells the pager that an incident is acknowledged or resolved.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
-          .needsNoUndo("A page to people stays; it changes no system.")
+          .needsNoUndo("A page cannot be taken back; it changes no system.")
           .approvalRestsOn("system")
           .integration("pager: send events to the service")
           .manual("Page ${input.service}: ${input.op} ${input.key}: ${input.summary}")

@@ -19,10 +19,10 @@ public final class SendMail {
 
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("mail.send", Input.class, Output.class)
-          .summary("Sends a mail to people.")
+          .summary("Sends an email.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.ASK)
-          .needsNoUndo("A message to people stays; it changes no system.")
+          .needsNoUndo("A message cannot be taken back; it changes no system.")
           .integration("mail: send as the address of tasuki.yml")
           .approvalRestsOn(RECIPIENTS)
           .manual("Mail to ${input.to.join(\", \")}: ${input.subject}")
@@ -33,14 +33,14 @@ public final class SendMail {
   public record Input(
       @Describe(
               value = "Persons or groups of tasuki.yml, or addresses in a domain that it allows.",
-              example = "[ \"@csirt\", duty@example.com ]")
+              example = "[ \"@csirt\", oncall@example.com ]")
           @Targets
           @Bounds(min = "1", max = "50")
           List<String> to,
       @Describe(value = "The subject.", example = "INC-2026-0142: checkout fails")
           @Bounds(min = "1", max = "250")
           String subject,
-      @Describe(value = "The text; plain.", example = "We look into it. Next message at 10:30.")
+      @Describe(value = "The text; plain.", example = "We are investigating. Next update at 10:30.")
           @Bounds(min = "1", max = "20000")
           String body,
       @Describe(

@@ -142,7 +142,7 @@ public final class RunPipeline {
           @Bounds(max = "63")
           String status,
       @Describe(value = "It has ended.", example = "true") boolean finished,
-      @Describe(value = "It has ended well.", example = "true") boolean succeeded,
+      @Describe(value = "It has succeeded.", example = "true") boolean succeeded,
       @Describe(
               value = "Where it is shown; empty if the system does not say.",
               example = "https://github.com/acme/shop/actions/runs/42")

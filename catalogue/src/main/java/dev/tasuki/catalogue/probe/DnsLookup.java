@@ -13,7 +13,7 @@ import java.util.List;
 public final class DnsLookup {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("dns.lookup", Input.class, Output.class)
-          .summary("Looks a name up.")
+          .summary("Resolves a DNS name.")
           .integration("egress: DNS")
           .manual("dig +short ${input.name} ${input.type}")
           .build();

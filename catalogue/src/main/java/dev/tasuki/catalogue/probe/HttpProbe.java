@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class HttpProbe {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("http.probe", Input.class, Output.class)
-          .summary("Asks an HTTP address and looks at the answer.")
+          .summary("Sends an HTTP request and checks the response.")
           .integration("egress: addresses that tasuki.yml allows")
           .manual(
               "curl --silent --show-error --max-time ${input.timeout} --write-out '%{http_code}' ${input.url}")

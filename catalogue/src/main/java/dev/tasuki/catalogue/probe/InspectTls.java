@@ -16,7 +16,7 @@ import java.util.List;
 public final class InspectTls {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("tls.inspect", Input.class, Output.class)
-          .summary("Looks at the certificate that an address shows.")
+          .summary("Inspects the certificate that an address presents.")
           .integration("egress: addresses that tasuki.yml allows")
           .manual(
               "openssl s_client -connect ${input.host}:${input.port} </dev/null | openssl x509 -noout -dates -serial -issuer")

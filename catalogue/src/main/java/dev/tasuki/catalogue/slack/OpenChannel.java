@@ -20,7 +20,7 @@ public final class OpenChannel {
 
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("slack.open-channel", Input.class, Output.class)
-          .summary("Opens a Slack channel for an incident and invites people.")
+          .summary("Opens a Slack channel for an incident and invites responders.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .needsNoUndo("A channel stays; it changes no system.")
@@ -41,7 +41,7 @@ public final class OpenChannel {
           @Targets
           @Bounds(pattern = "[a-z0-9][-a-z0-9_]{0,78}")
           String name,
-      @Describe(value = "Only people who are invited see it.", example = "true") @Preset("false")
+      @Describe(value = "Only invited users see it.", example = "true") @Preset("false")
           boolean restricted,
       @Describe(
               value = "Persons and groups of tasuki.yml.",

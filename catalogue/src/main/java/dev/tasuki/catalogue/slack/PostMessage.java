@@ -30,7 +30,7 @@ public final class PostMessage {
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.PROBE)
           .timing(Timing.ofChange(Duration.ofSeconds(10), Duration.ofSeconds(3)))
-          .needsNoUndo("A message to people stays; it changes no system.")
+          .needsNoUndo("A message cannot be taken back; it changes no system.")
           .permissions(
               List.of(
                   new Permission.SlackScope("chat:write"),

@@ -104,6 +104,6 @@ public final class JournalCheckup implements Checkup {
     return Diagnosis.degraded(
         part,
         Sentences.in(why, language),
-        Sentences.in("docs/operate/journal.md says how to mend it", language));
+        Sentences.in("docs/operate/journal.md says how to fix it", language));
   }
 }

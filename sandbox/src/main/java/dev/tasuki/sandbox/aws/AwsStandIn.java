@@ -233,7 +233,7 @@ public final class AwsStandIn implements AutoCloseable {
       String what = "%s %s: %s".formatted(request.method(), request.rawPath(), e.getMessage());
       return Optional.of(
           incoming.refuse(
-              WireCall.NOT_PLAYED, "the stand-in does not play " + ShortText.of(what, 300)));
+              WireCall.NOT_PLAYED, "the fake AWS does not implement " + ShortText.of(what, 300)));
     }
     AwsRequest asked = AwsRequest.of(call, incoming.accessKey());
     Thread.sleep(arrive(asked, call));

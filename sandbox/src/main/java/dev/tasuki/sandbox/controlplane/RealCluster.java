@@ -25,7 +25,7 @@ import java.util.stream.StreamSupport;
 public final class RealCluster implements KubernetesCluster {
   private static final String NODES = "/api/v1/nodes";
 
-  private static final String ILL = "tasuki.dev/ill";
+  private static final String ILL = "tasuki.dev/unhealthy";
   private static final String WORKER = "tasuki";
   private static final List<String> READS = List.of("get", "list");
 

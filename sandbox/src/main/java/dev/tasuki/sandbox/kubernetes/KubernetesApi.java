@@ -64,7 +64,8 @@ final class KubernetesApi {
 
   private Outcome list(ResourcePath path, SortedMap<String, String> query) {
     if (query.getOrDefault("watch", "").matches("1|true")) {
-      throw ApiStatus.of(405, "MethodNotAllowed", "this stand-in has no watches; list again");
+      throw ApiStatus.of(
+          405, "MethodNotAllowed", "this fake API server does not support watches; list again");
     }
     List<ObjectNode> fitting =
         store.all(path.resource()).stream()

@@ -43,7 +43,9 @@ final class Patches {
       }
       default ->
           throw ApiStatus.of(
-              415, "UnsupportedMediaType", "this stand-in takes no patch of type \"" + type + "\"");
+              415,
+              "UnsupportedMediaType",
+              "this fake API server does not support patches of type \"" + type + "\"");
     };
   }
 

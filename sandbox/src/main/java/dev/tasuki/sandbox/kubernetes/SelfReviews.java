@@ -42,7 +42,7 @@ final class SelfReviews {
     ObjectNode review = Json.mapper().createObjectNode();
     review.put("apiVersion", "authentication.k8s.io/v1").put("kind", "SelfSubjectReview");
     String token = request.header("authorization").replaceFirst("^Bearer ", "");
-    review.withObject("/status/userInfo").put("username", token.replace("stand-in", "tasuki"));
+    review.withObject("/status/userInfo").put("username", token.replace("fake", "tasuki"));
     return review;
   }
 

@@ -22,8 +22,8 @@ final class ChannelPage {
     return """
         <!doctype html><html lang="en"><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
-        <title>Slack stand-in</title><link rel="stylesheet" href="/page.css"></head><body>
-        <nav><h1>Slack stand-in</h1><p>Buttons and commands send signed requests to the starter, \
+        <title>Fake Slack</title><link rel="stylesheet" href="/page.css"></head><body>
+        <nav><h1>Fake Slack</h1><p>Buttons and commands send signed requests to the starter, \
         as Slack does.</p><label>You are <select id="user">%s</select></label>
         <label>Language <select id="locale"><option value="">–</option>
         <option value="en-US">English</option><option value="ja-JP">日本語</option></select></label>

@@ -67,7 +67,7 @@ final class JunitReport {
     xml.writeAttribute("time", seconds(took));
     if (broken) {
       start(xml, result, result.file().source().file(), Duration.ZERO);
-      outcome(xml, "error", "the file cannot be played", text.problems(result.file()));
+      outcome(xml, "error", "the test file cannot be run", text.problems(result.file()));
       xml.writeEndElement();
     }
     for (CaseResult one : result.cases()) {

@@ -264,7 +264,7 @@ final class PlayedHands implements DynamicActivity {
       case Reply.Says says -> new ProbeAnswer.Happened(answer(path, call, facts, says));
       case Reply.Fails fails -> throw failure(facts, fails.code(), fails.message());
       case Reply.Holds _, Reply.Crashes _ ->
-          new ProbeAnswer.CannotTell("the test lets the look for it find nothing");
+          new ProbeAnswer.CannotTell("the test says that the probe cannot tell");
     };
   }
 

@@ -65,9 +65,9 @@ final class ArrangedTrouble {
     trouble.afterwards().forEach(step -> arrange(step, values));
   }
 
-  /** The conditions of {@code mended} that do not hold. */
+  /** The conditions of {@code recovered} that do not hold. */
   List<String> unmended() {
-    return trouble.mended().stream().filter(condition -> !values.holds(condition)).toList();
+    return trouble.recovered().stream().filter(condition -> !values.holds(condition)).toList();
   }
 
   /** Lets each controller act once. */

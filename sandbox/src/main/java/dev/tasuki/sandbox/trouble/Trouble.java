@@ -28,7 +28,7 @@ public record Trouble(
     @JsonProperty("kill-at") Optional<String> killAt,
     Optional<String> outcome,
     List<String> repeats,
-    List<String> mended,
+    List<String> recovered,
     Optional<Undoing> undo,
     List<Arrangement> afterwards) {
 

@@ -84,7 +84,7 @@ final class TroublePlay {
   PlayedTrouble play() {
     arranged.bringAbout();
     servers.serve(arranged);
-    check("trouble", !arranged.unmended().isEmpty(), "");
+    check("failure", !arranged.unmended().isEmpty(), "");
     List<Object> before = restorable();
     barriers.add(
         sandbox
@@ -254,7 +254,7 @@ final class TroublePlay {
               return arranged.unmended().isEmpty();
             });
     List<String> left = arranged.unmended();
-    check("mended", left.isEmpty(), String.join("; ", left));
+    check("recovered", left.isEmpty(), String.join("; ", left));
     List<Effect> once =
         changes().stream()
             .filter(effect -> !trouble.repeats().contains(operation(effect)))

@@ -69,7 +69,7 @@ final class TroubleServers implements AutoCloseable {
     String scraping =
         """
         scrape_configs:
-          - { job_name: trouble, scrape_interval: 1s, honor_labels: true, static_configs: [{ targets: ["127.0.0.1:%d"] }] }
+          - { job_name: scenario, scrape_interval: 1s, honor_labels: true, static_configs: [{ targets: ["127.0.0.1:%d"] }] }
         """
             .formatted(web.port());
     String routing =

@@ -1,4 +1,4 @@
-# What kwok makes of nodes and pods: a node is Ready unless a test has made it ill, a pod runs at once, a pod of a Job succeeds unless an argument of it is held, and one that is deleted is gone.
+# What kwok makes of nodes and pods: a node is Ready unless a test has made it unhealthy, a pod runs at once, a pod of a Job succeeds unless an argument of it is held, and one that is deleted is gone.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -10,7 +10,7 @@ spec:
       - key: '.status.conditions.[] | select( .type == "Ready" ) | .status'
         operator: NotIn
         values: ["True"]
-      - key: '.metadata.annotations["tasuki.dev/ill"]'
+      - key: '.metadata.annotations["tasuki.dev/unhealthy"]'
         operator: DoesNotExist
   next:
     statusTemplate: |

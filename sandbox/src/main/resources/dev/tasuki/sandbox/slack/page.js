@@ -82,7 +82,7 @@ async function follow(mine) {
       seen = state.version;
       draw(state);
     } catch (e) {
-      trouble.textContent = "The stand-in does not answer; trying again.";
+      trouble.textContent = "The fake Slack does not answer; trying again.";
       await new Promise((later) => setTimeout(later, 1000));
     }
   }

@@ -36,7 +36,7 @@ finding: [40 % with 5xx, from bad2 to good1]
 params: { steady: 5s }
 kill-at: apigateway:UpdateStage
 repeats: ["apigateway:UpdateStage"]
-mended: ['vars.stage.deploymentId == "good1"']
+recovered: ['vars.stage.deploymentId == "good1"']
 undo:
   at: apigateway:UpdateStage
   restores: [vars.stage.deploymentId]

@@ -35,7 +35,7 @@ controllers:                              # Argo Rollouts
     then: [{ patch: /apis/apps/v1/namespaces/canary-$ROUND/replicasets/api-old, with: { spec: { replicas: 2 } } }]
 params: { namespace: canary-$ROUND, rollout: api, steady: 5s }
 finding: ["registry.example/api:1.8", It would abort the update]
-mended: [vars.rollout.status.abort, vars.stable.status.readyReplicas == 2]
+recovered: [vars.rollout.status.abort, vars.stable.status.readyReplicas == 2]
 undo:
   at: patch rollouts/status
   restores: [vars.rollout.status.abort]

@@ -31,4 +31,4 @@ controllers:                              # Argo CD
         operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 7c0ffee } }
 alert: { name: ArgoCdAppOutOfSync, labels: { name: hung-$ROUND } }
 finding: [waiting for the hook migrate, sync it to 7c0ffee]
-mended: [vars.application.status.sync.status == "Synced"]
+recovered: [vars.application.status.sync.status == "Synced"]

@@ -32,7 +32,7 @@ alert:
   detail: { AutoScalingGroupName: web-$ROUND, StatusMessage: The image id does not exist }
 finding: [ami-0dead, version 6]
 kill-at: ec2:ModifyLaunchTemplate
-mended: ['vars.template.Default == "6"']
+recovered: ['vars.template.Default == "6"']
 undo:
   at: ec2:ModifyLaunchTemplate
   restores: [vars.template.Default]

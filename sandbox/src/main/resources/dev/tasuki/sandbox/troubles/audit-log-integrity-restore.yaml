@@ -26,7 +26,7 @@ alert:
 finding: [1 of 1 log and]
 forms: { validated: { valid: true, proof: AUDIT-1 } }
 kill-at: s3:CopyObject
-mended: [vars.logs.KeyCount == 1]
+recovered: [vars.logs.KeyCount == 1]
 undo:
   at: s3:CopyObject
   restores: [vars.logs.KeyCount]

@@ -24,7 +24,7 @@ watch:
   again: { resource: jobs/again-$ROUND }
 params: { job: 4c7599ae-0a82-49aa-ba5a-4727fcce14a8, within: 5m }
 finding: [Host EC2 terminated]
-mended: [vars.again.status == "SUCCEEDED" && vars.again.parameters.day == "0104"]
+recovered: [vars.again.status == "SUCCEEDED" && vars.again.parameters.day == "0104"]
 undo:
   at: batch:SubmitJob
   restores: ['vars.again.?status.orValue("FAILED") != "FAILED"']    # no job runs, or has run to its end

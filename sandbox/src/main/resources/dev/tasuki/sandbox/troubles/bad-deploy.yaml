@@ -65,7 +65,7 @@ alert:
 finding: [Release 12 of Deployment/api, CrashLoopBackOff, roll back to 11]
 params: { steady: 5s }
 kill-at: patch applications
-mended:
+recovered:
   - vars.application.spec.syncPolicy.automated.enabled == false
   - vars.api.spec.template.spec.containers[0].image.endsWith(":1.7")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)

@@ -34,7 +34,7 @@ alert: { name: KubeJobFailed, labels: { namespace: billing-$ROUND, job_name: bil
 finding: [DeadlineExceeded, run bill once more]
 params: { within: 5m }
 kill-at: patch cronjobs
-mended:
+recovered:
   - vars.jobs.items.exists_one(j, j.status.?succeeded.orValue(0) == 1 && j.spec.template.spec.containers[0].env[0].value == "full")
   - vars.schedule.spec.suspend == false
 undo:

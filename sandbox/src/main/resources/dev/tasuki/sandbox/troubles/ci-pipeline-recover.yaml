@@ -26,4 +26,4 @@ alert:
   detail: { state: FAILED, pipeline: shop-$ROUND }
 finding: ["Build has failed: Image, timed out"]
 kill-at: codepipeline:RetryStageExecution
-mended: ['vars.pipeline.Status == "Succeeded"']
+recovered: ['vars.pipeline.Status == "Succeeded"']

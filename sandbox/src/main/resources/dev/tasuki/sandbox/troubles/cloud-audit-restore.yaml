@@ -32,4 +32,4 @@ alert:
 finding: [the trail is stopped, mallory]
 kill-at: cloudtrail:StartLogging
 repeats: ["cloudtrail:StartLogging"]
-mended: [vars.trail.IsLogging]
+recovered: [vars.trail.IsLogging]

@@ -26,4 +26,4 @@ controllers:                              # cert-manager
       conditions: [{ type: Ready, status: "True" }]
 alert: { name: CertManagerCertExpirySoon, labels: { namespace: cert-manager, exported_namespace: tls-$ROUND, name: shop } }
 finding: [is overdue, the order failed]
-mended: [vars.tls.status.revision == 8]
+recovered: [vars.tls.status.revision == 8]

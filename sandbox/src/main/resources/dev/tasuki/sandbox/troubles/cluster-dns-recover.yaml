@@ -23,7 +23,7 @@ metrics:
 alert: { name: CoreDNSLatencyHigh, labels: { round: "$ROUND" } }
 finding: [1 of 1 pod of CoreDNS, scale it to 2]
 params: { steady: 5s }
-mended: [vars.dns.status.readyReplicas == 2]
+recovered: [vars.dns.status.readyReplicas == 2]
 undo:
   at: patch deployments/scale
   restores: [vars.dns.spec.replicas]

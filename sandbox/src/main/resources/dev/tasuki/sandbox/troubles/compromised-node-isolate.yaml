@@ -30,7 +30,7 @@ arrange:
 alert: { source: falco, name: Linux Kernel Module Injection Detected, cluster: prod-a, labels: { node: suspect-$ROUND } }
 finding: [is the node suspect-$ROUND]
 kill-at: ec2:CreateSnapshots
-mended:
+recovered:
   - vars.node.spec.unschedulable
   - vars.interfaces.NetworkInterfaces.exists(n, n.Groups.map(g, g.GroupName) == ["tasuki-isolation-" + vars.started.Instances[0].InstanceId])
 undo:

@@ -29,7 +29,7 @@ alert:
   labels: { namespace: breach-$ROUND, pod: "${vars.pod}" }
 finding: ["Its Secrets: orders-db.", leaving 1 Ready]
 kill-at: patch pods
-mended:
+recovered:
   - vars.pods.items.exists(p, p.metadata.name == vars.pod && p.metadata.labels == vars.policies.items[0].spec.podSelector.matchLabels)
   - vars.nodes.items.exists(n, n.metadata.name == vars.node && n.spec.unschedulable)
   - size(vars.pods.items) == 3 && vars.api.status.readyReplicas == 2

@@ -31,7 +31,7 @@ alert:
 finding: [Compute Savings Plan 12.5 USD/h, Savings Plans 61]
 forms: { decision: { choice: let-end, proof: FIN-7 } }
 repeats: ["savingsplans:TagResource"]
-mended: ['vars.plan.tags["tasuki:decided"] == "let-end"']
+recovered: ['vars.plan.tags["tasuki:decided"] == "let-end"']
 undo:
   at: savingsplans:TagResource
   restores: [vars.plan.tags]

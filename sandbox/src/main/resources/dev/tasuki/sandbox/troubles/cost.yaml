@@ -35,7 +35,7 @@ finding: [402 USD, experiment-$ROUND]
 params: { recheck: 5s }
 kill-at: ec2:StopInstances
 repeats: ["ec2:StopInstances"]
-mended:
+recovered:
   - vars.forgotten.Reservations[0].Instances[0].State.Name == "stopped"
   - vars.serving.Reservations.all(r, r.Instances[0].State.Name == "running")
 undo:

@@ -32,7 +32,7 @@ controllers:                              # its kubelet
 params: { namespace: setting-$ROUND, workload: Deployment/api, setting: api/POOL, value: "20", steady: 5s }
 finding: [api/POOL, has another value]
 kill-at: patch configmaps
-mended:
+recovered:
   - vars.config.data.POOL == "20" && vars.config.data.REGION == "tokyo"
   - vars.api.status.readyReplicas == 2
 undo:

@@ -32,7 +32,7 @@ alert:
 finding: [new revision 2 of Deployment/api, exit 1, DATABASE_URL is not set, roll back to revision 1]
 params: { steady: 5s }
 kill-at: patch deployments
-mended:
+recovered:
   - vars.api.spec.template.spec.containers[0].image.endsWith(":1.7")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
 undo:

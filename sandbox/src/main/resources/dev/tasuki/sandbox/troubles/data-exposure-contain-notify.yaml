@@ -26,4 +26,4 @@ forms:
   reported: { proof: LEGAL-1 }
 kill-at: s3:PutPublicAccessBlock
 repeats: ["s3:PutPublicAccessBlock"]
-mended: [vars.block.PublicAccessBlockConfiguration.IgnorePublicAcls]
+recovered: [vars.block.PublicAccessBlockConfiguration.IgnorePublicAcls]

@@ -36,7 +36,7 @@ params: { database: sessions-$ROUND, kind: elasticache }
 finding: [promote sessions-002, 250 ms behind]
 kill-at: elasticache:ModifyReplicationGroup
 repeats: ["elasticache:ModifyReplicationGroup"]
-mended: ['vars.cache.Primary == "sessions-002" && vars.cache.Failover == "enabled" && vars.cache.Zones == "enabled"']
+recovered: ['vars.cache.Primary == "sessions-002" && vars.cache.Failover == "enabled" && vars.cache.Zones == "enabled"']
 undo:
   at: elasticache:ModifyReplicationGroup
   restores: [vars.cache]

@@ -53,7 +53,7 @@ arrange:
 finding: [would restore a copy]
 params: { database: shop-$ROUND, kind: instance, time: "${vars.good}", probeSchema: postgres, probeLogin: "$POSTGRES_SECRET" }
 kill-at: rds:ModifyDBInstance
-mended: ['vars.restored.DBInstanceIdentifier == "shop-$ROUND" && vars.damaged.DBInstanceIdentifier.endsWith("-old")']
+recovered: ['vars.restored.DBInstanceIdentifier == "shop-$ROUND" && vars.damaged.DBInstanceIdentifier.endsWith("-old")']
 undo:
   at: rds:ModifyDBInstance
   restores: [vars.damaged.DBInstanceIdentifier]

@@ -48,4 +48,4 @@ alert:
 finding: [orders-c, 18 ms]
 params: { steady: 5s, probeSchema: postgres, probeLogin: "$POSTGRES_SECRET" }
 kill-at: rds:FailoverDBCluster
-mended: ['vars.db.Writer == "orders-c" && vars.db.Status == "available"']
+recovered: ['vars.db.Writer == "orders-c" && vars.db.Status == "available"']

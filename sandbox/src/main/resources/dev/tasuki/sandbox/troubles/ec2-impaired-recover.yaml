@@ -33,7 +33,7 @@ finding: [no kernel panic, stop and start]
 params: { steady: 5s }
 kill-at: ec2:StopInstances
 repeats: ["ec2:StopInstances"]
-mended: ['vars.batch.State == "running" && vars.batch.Host == "ok"']
+recovered: ['vars.batch.State == "running" && vars.batch.Host == "ok"']
 undo:
   at: ec2:StopInstances
   restores: [vars.batch.State]

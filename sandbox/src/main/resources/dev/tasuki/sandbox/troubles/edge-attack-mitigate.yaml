@@ -47,7 +47,7 @@ alert:
 finding: [198.51.100.7, /login]
 params: { keepFor: 5s }
 kill-at: wafv2:UpdateIPSet
-mended: ['vars.set.Blocked && vars.set.Addresses == ["192.0.2.1/32"]']
+recovered: ['vars.set.Blocked && vars.set.Addresses == ["192.0.2.1/32"]']
 undo:
   at: wafv2:UpdateIPSet
   restores: [vars.set.Addresses]

@@ -19,4 +19,4 @@ alert: { name: KubeAPIDown, labels: { round: "$ROUND" } }
 finding: [is scheduled for deletion]
 params: { steady: 5s }
 kill-at: kms:CancelKeyDeletion
-mended: ['vars.key.KeyState == "Enabled"']
+recovered: ['vars.key.KeyState == "Enabled"']

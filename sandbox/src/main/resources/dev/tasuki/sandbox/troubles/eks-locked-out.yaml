@@ -22,7 +22,7 @@ watch:
 params: { networks: [198.51.100.0/24], steady: 5s }
 finding: [add the networks 198.51.100.0/24]
 kill-at: eks:UpdateClusterConfig
-mended: ['vars.endpoint.publicAccessCidrs == ["192.0.2.0/24", "198.51.100.0/24"]']
+recovered: ['vars.endpoint.publicAccessCidrs == ["192.0.2.0/24", "198.51.100.0/24"]']
 undo:
   at: eks:UpdateClusterConfig
   restores: [vars.endpoint]

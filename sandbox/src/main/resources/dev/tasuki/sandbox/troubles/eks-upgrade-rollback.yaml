@@ -29,4 +29,4 @@ watch:
   cluster: { resource: back/shop }
 params: { version: "1.98" }
 finding: [can go back to]
-mended: [vars.cluster.version == "1.98"]
+recovered: [vars.cluster.version == "1.98"]

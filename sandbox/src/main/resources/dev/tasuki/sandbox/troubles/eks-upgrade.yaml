@@ -67,7 +67,7 @@ alert: { name: KubeVersionMismatch, labels: { round: "$ROUND" } }
 finding: [kube-proxy v1.34.0-eksbuild.2, workers]
 params: { version: "1.34", velero: velero-$ROUND, soak: 5s }
 kill-at: eks:UpdateClusterVersion
-mended:
+recovered:
   - size(vars.backups.items) == 1
   - vars.cluster.version == "1.34" && vars.workers.version == "1.34"
   - vars.proxy.addonVersion == "v1.34.0-eksbuild.2"

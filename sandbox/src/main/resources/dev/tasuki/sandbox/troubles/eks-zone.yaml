@@ -23,7 +23,7 @@ watch:
 params: { awayFrom: apne1-az1, steady: 5s }
 finding: [out of apne1-az1 for 2 hours]
 kill-at: arc-zonal-shift:StartZonalShift
-mended: ['vars.zones.shifts.exists_one(s, s.awayFrom == "apne1-az1")']
+recovered: ['vars.zones.shifts.exists_one(s, s.awayFrom == "apne1-az1")']
 undo:
   at: arc-zonal-shift:StartZonalShift
   restores: [vars.zones.shifts]

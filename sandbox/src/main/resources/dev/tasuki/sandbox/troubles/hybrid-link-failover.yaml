@@ -32,7 +32,7 @@ finding: [10.8.0.0/16, route them over tgw-attach-0b]
 params: { host: 127.0.0.1, port: $WEB_PORT }
 kill-at: ec2:ReplaceTransitGatewayRoute
 repeats: ["ec2:ReplaceTransitGatewayRoute"]
-mended: ['vars.route.Over == "tgw-attach-0b"']
+recovered: ['vars.route.Over == "tgw-attach-0b"']
 undo:
   at: ec2:ReplaceTransitGatewayRoute
   restores: [vars.route.Over]

@@ -37,7 +37,7 @@ controllers:                              # the kubelets
 alert: { name: KubeContainerWaiting, labels: { namespace: pull-$ROUND, pod: "${vars.pod}", reason: ErrImagePull } }
 finding: ["It would set registry.example/api:1.7@sha256:2c26b46b"]
 params: { steady: 5s }
-mended:
+recovered:
   - vars.api.spec.template.spec.containers[0].image.endsWith("@sha256:2c26b46b")
   - vars.api.status.readyReplicas == 2
 undo:

@@ -23,4 +23,4 @@ alert:
     eventName: UpdateClusterConfig
     requestParameters: { name: shop, logging: { clusterLogging: [{ enabled: false, types: [audit, authenticator] }] } }
 finding: ["Logs that are off: audit, authenticator"]
-mended: ["vars.cluster.logging.clusterLogging[0].enabled"]
+recovered: ["vars.cluster.logging.clusterLogging[0].enabled"]

@@ -29,4 +29,4 @@ arrange:
 params: { user: "system:serviceaccount:stolen-$ROUND:api", steady: 5s }
 finding: [backdoor-$ROUND (ClusterRole/cluster-admin, "and stay: none"]
 kill-at: delete clusterrolebindings
-mended: [size(vars.backdoor) == 0, size(vars.own) == 0, size(vars.other) > 0]
+recovered: [size(vars.backdoor) == 0, size(vars.own) == 0, size(vars.other) > 0]

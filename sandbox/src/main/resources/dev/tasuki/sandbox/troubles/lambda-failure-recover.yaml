@@ -43,7 +43,7 @@ alert:
 finding: [50 %]
 params: { steady: 5s }
 kill-at: lambda:UpdateAlias
-mended: ['vars.alias.FunctionVersion == "7"']
+recovered: ['vars.alias.FunctionVersion == "7"']
 undo:
   at: lambda:UpdateAlias
   restores:

@@ -30,7 +30,7 @@ alert:
 finding: [203.0.113.9, RunInstances]
 params: { watch: 5s }
 kill-at: iam:UpdateAccessKey
-mended:
+recovered:
   - vars.keys.AccessKeyMetadata[0].Status == "Inactive"
   - vars.policies.PolicyNames.exists(name, name.startsWith("tasuki-contain-"))
 undo:

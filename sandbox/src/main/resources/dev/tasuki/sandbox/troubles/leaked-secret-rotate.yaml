@@ -26,4 +26,4 @@ finding: [shop-api, have it rotated]
 params: { secret: shop-db }
 forms: { revoked: { proof: SEC-1 } }
 kill-at: secretsmanager:RotateSecret
-mended: ['vars.secret.VersionIdsToStages.fresh == ["AWSCURRENT"]']
+recovered: ['vars.secret.VersionIdsToStages.fresh == ["AWSCURRENT"]']

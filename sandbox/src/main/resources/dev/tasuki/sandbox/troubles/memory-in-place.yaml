@@ -27,7 +27,7 @@ controllers:                              # its kubelet
             state: { running: {} }, resources: "${vars.it.spec.containers[0].resources}" }
 params: { namespace: resize-$ROUND, workload: Deployment/worker, inPlace: true, steady: 5s }
 finding: [memory limit 256Mi, to 384Mi]
-mended:
+recovered:
   - vars.pods.items.map(p, p.spec.containers[0].resources.limits.memory) == ["384Mi"]
   - vars.worker.spec.template.spec.containers[0].resources.limits.memory == "256Mi"
 undo:

@@ -26,7 +26,7 @@ finding: ["lately: api", "(KIA1102): access-$ROUND/admin", "(KIA0302): access-$R
 params:
   object: Gateway/shop
   saved: '{"selector": {"istio": "ingressgateway"}, "servers": [{"hosts": ["shop.example.com"], "port": {"name": "http", "number": 80, "protocol": "HTTP"}}]}'
-mended: [vars.gateway.spec.selector.istio == "ingressgateway"]
+recovered: [vars.gateway.spec.selector.istio == "ingressgateway"]
 undo:
   at: patch gateways
   restores: [vars.gateway.spec]

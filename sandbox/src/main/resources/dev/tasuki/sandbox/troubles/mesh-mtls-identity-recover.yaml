@@ -18,7 +18,7 @@ arrange:
 params: { namespace: mtls-$ROUND, relaxFor: 5m }
 finding: ["plain text: api"]
 kill-at: patch peerauthentications
-mended:
+recovered:
   - vars.rule.spec.trafficPolicy.tls.mode == "ISTIO_MUTUAL"
   - vars.policy.spec.mtls.mode == "STRICT"
 undo:

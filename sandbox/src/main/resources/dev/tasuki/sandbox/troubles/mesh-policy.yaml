@@ -1,6 +1,6 @@
 runbook: mesh-traffic-recover
 story:
-  en: A new AuthorizationPolicy refuses the shop's own callers. It is suspended while people mend it.
+  en: A new AuthorizationPolicy refuses the shop's own callers. It is suspended while its owners fix it.
   ja: 新しい AuthorizationPolicy がショップ自身の呼び出しを拒否しています。修正の間、一時停止します。
 kinds: [{ apiVersion: security.istio.io/v1, kind: AuthorizationPolicy }]
 watch:
@@ -18,7 +18,7 @@ controllers:                              # the people who mend it meanwhile
 params: { namespace: denied-$ROUND, service: api, suspend: no-batch, suspendFor: 5m }
 finding: [The DENY policy no-batch is enforced]
 kill-at: patch authorizationpolicies
-mended:
+recovered:
   - size(vars.policy.spec.rules[0]) == 1
   - vars.policy.metadata.annotations["istio.io/dry-run"] == "false"
 undo:

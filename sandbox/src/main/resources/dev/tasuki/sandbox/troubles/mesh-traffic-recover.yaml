@@ -52,7 +52,7 @@ alert:
 finding: ["api/v2, which has 0 Ready pods", move that traffic to api/v1]
 params: { hold: 5s, steady: 5s }
 kill-at: patch virtualservices
-mended:
+recovered:
   - vars.route.spec.http[0].route.map(r, r.weight) == [100, 0] && vars.route.spec.http[0].timeout == "3s"
 undo:
   at: patch virtualservices

@@ -27,7 +27,7 @@ metrics:                                  # 24 × (8 × 0.25 + 32 × 0.125 + 4 �
 alert: { name: OpenCostAnomalyDetected, labels: { round: "$ROUND", severity: warning } }
 finding: [costly-$ROUND +240]
 params: { namespace: costly-$ROUND }
-mended: [vars.quota.status.hard.pods == "5" && vars.train.status.readyReplicas == 4]
+recovered: [vars.quota.status.hard.pods == "5" && vars.train.status.readyReplicas == 4]
 undo:
   at: patch resourcequotas
   restores: [has(vars.quota.spec)]

@@ -28,7 +28,7 @@ alert:
 finding: [has lost TCP 5432 from 10.0.0.0/16]
 params: { host: 127.0.0.1, port: $WEB_PORT }
 kill-at: ec2:AuthorizeSecurityGroupIngress
-mended:
+recovered:
   - vars.groups.SecurityGroups[0].IpPermissions.map(p, [p.FromPort, p.IpRanges[0].CidrIp]) == [[5432, "10.0.0.0/16"]]
 undo:
   at: ec2:AuthorizeSecurityGroupIngress

@@ -13,7 +13,7 @@ arrange:
       kind: Node
       metadata:
         name: karpenter-$ROUND
-        annotations: { tasuki.dev/ill: "true" }
+        annotations: { tasuki.dev/unhealthy: "true" }
         labels: { karpenter.sh/nodepool: general }
       spec: { providerID: "aws:///ap-northeast-1a/i-0123456789abcdef0" }
       status: { conditions: [{ type: Ready, status: Unknown, lastTransitionTime: "${now}" }] }
@@ -24,4 +24,4 @@ controllers:
     then: [{ delete: /api/v1/nodes/karpenter-$ROUND }]
 params: { node: karpenter-$ROUND, patience: 5s }
 finding: [(Karpenter), its kubelet has stopped reporting]
-mended: [size(vars.claim) == 0, size(vars.node) == 0]
+recovered: [size(vars.claim) == 0, size(vars.node) == 0]

@@ -11,5 +11,5 @@ alert: { name: KubeNodeReadinessFlapping, labels: { node: "${vars.node}" } }
 finding: [start a new node first]
 params: { steady: 5s }
 kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
-mended:
+recovered:
   - vars.nodes.items.all(n, n.metadata.name != vars.node) && size(vars.nodes.items) == vars.count

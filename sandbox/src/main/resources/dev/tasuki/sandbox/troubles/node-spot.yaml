@@ -12,7 +12,7 @@ arrange:
 finding: [It would evict]
 params: { node: "${vars.provider.substring(vars.provider.lastIndexOf('/') + 1)}", surge: false, steady: 5s }
 kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
-mended: ["vars.nodes.items.all(n, n.metadata.name != vars.node)"]
+recovered: ["vars.nodes.items.all(n, n.metadata.name != vars.node)"]
 undo:
   at: patch nodes
   restores:

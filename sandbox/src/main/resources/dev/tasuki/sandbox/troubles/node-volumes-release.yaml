@@ -14,7 +14,7 @@ arrange:
   - apply:
       apiVersion: v1
       kind: Node
-      metadata: { name: dead-$ROUND, labels: { topology.kubernetes.io/zone: ap-northeast-1a }, annotations: { tasuki.dev/ill: "true" } }
+      metadata: { name: dead-$ROUND, labels: { topology.kubernetes.io/zone: ap-northeast-1a }, annotations: { tasuki.dev/unhealthy: "true" } }
       spec: { providerID: "aws:///ap-northeast-1a/${vars.started.Instances[0].InstanceId}" }
       status: { conditions: [{ type: Ready, status: Unknown }] }
   - apply:
@@ -28,7 +28,7 @@ controllers:                              # the CSI driver
     then: [{ delete: "/apis/storage.k8s.io/v1/volumeattachments/${vars.it.metadata.name}" }]
 params: { node: dead-$ROUND }
 finding: [is stopped]
-mended: [size(vars.attachment) == 0]
+recovered: [size(vars.attachment) == 0]
 undo:
   at: patch nodes
   restores:

@@ -9,7 +9,7 @@ arrange:
   - set: { node: "vars.pods.items[0].spec.nodeName", new: "vars.pods.items[0].spec.nodeName", count: size(vars.nodes.items),
            old: "vars.nodes.items.map(n, n.metadata.name)" }
   - patch: /api/v1/nodes/${vars.node}
-    with: { metadata: { annotations: { tasuki.dev/ill: "true" }, labels: { eks.amazonaws.com/nodegroup: web } } }
+    with: { metadata: { annotations: { tasuki.dev/unhealthy: "true" }, labels: { eks.amazonaws.com/nodegroup: web } } }
   - patch: /api/v1/nodes/${vars.node}/status
     with: { status: { conditions: [{ type: Ready, status: "False", reason: KubeletNotReady, lastTransitionTime: "${now}" }] } }
 controllers:                              # EKS labels the new node
@@ -22,15 +22,15 @@ alert:
   labels: { node: "${vars.node}", severity: warning }
   annotations: { tasuki_patience: 5s, tasuki_steady: 5s }
 kill-at: autoscaling:TerminateInstanceInAutoScalingGroup
-mended:
+recovered:
   - vars.nodes.items.all(n, n.metadata.name != vars.node) && size(vars.nodes.items) == vars.count
   - vars.pods.items.all(p, p.status.phase == "Running" && p.spec.nodeName != vars.node)
 undo:
   at: patch nodes
   restores:
     - vars.nodes.items.map(n, [n.metadata.name, n.spec.?unschedulable.orValue(false), n.metadata.?annotations.orValue({})])
-afterwards:                               # the new node, or after an undo the ill one
+afterwards:                               # the new node, or after an undo the unhealthy one
   - patch: /api/v1/nodes/${vars.new}
-    with: { metadata: { annotations: { tasuki.dev/ill: null }, labels: { eks.amazonaws.com/nodegroup: null } } }
+    with: { metadata: { annotations: { tasuki.dev/unhealthy: null }, labels: { eks.amazonaws.com/nodegroup: null } } }
   - patch: /api/v1/nodes/${vars.new}/status
     with: { status: { conditions: [{ type: Ready, status: "True", reason: KubeletReady, lastTransitionTime: "${now}" }] } }

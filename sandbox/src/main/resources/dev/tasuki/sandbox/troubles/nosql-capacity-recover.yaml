@@ -29,7 +29,7 @@ alert:
 finding: [900 writes, 50 units to 100]
 kill-at: dynamodb:UpdateTable
 repeats: ["dynamodb:UpdateTable"]
-mended: [vars.orders.Table.ProvisionedThroughput.WriteCapacityUnits == 100]
+recovered: [vars.orders.Table.ProvisionedThroughput.WriteCapacityUnits == 100]
 undo:
   at: dynamodb:UpdateTable
   restores: [vars.orders.Table.ProvisionedThroughput.WriteCapacityUnits]

@@ -24,4 +24,4 @@ watch:
 params: { pipeline: shop-$ROUND, stage: Deploy }
 finding: [again (4f2d1c0)]
 kill-at: codepipeline:RollbackStage
-mended: ['vars.stage.runs == "11111111-1111-1111-1111-111111111111"']
+recovered: ['vars.stage.runs == "11111111-1111-1111-1111-111111111111"']

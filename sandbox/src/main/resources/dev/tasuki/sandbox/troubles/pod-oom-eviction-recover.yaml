@@ -25,7 +25,7 @@ alert:
 finding: [memory limit 256Mi, exit 137, p99 use 250Mi, to 384Mi]
 params: { steady: 5s }
 kill-at: patch statefulsets
-mended:
+recovered:
   - vars.pods.items.all(p, p.spec.containers[0].resources.limits.memory == "384Mi")
   - size(vars.pods.items) == 2 && vars.pods.items.all(p, p.status.containerStatuses[0].ready)
 undo:

@@ -34,7 +34,7 @@ controllers:
 alert: { name: KubeQuotaFullyUsed, labels: { namespace: full-$ROUND, resource: pods } }
 finding: ["refuse pods: pods=2"]
 kill-at: patch resourcequotas
-mended: [vars.api.status.readyReplicas == 3]
+recovered: [vars.api.status.readyReplicas == 3]
 undo:
   at: patch resourcequotas
   restores: [vars.quota.spec]

@@ -26,7 +26,7 @@ pages: { /alpha: "503", /beta: "200" }
 params:
   { namespace: provider-$ROUND, deployment: pay, configMap: pay, key: PROVIDER, to: beta, toUrl: $WEB/beta, fromUrl: $WEB/alpha, steady: 5s }
 finding: ["pay uses alpha, and beta answers"]
-mended:
+recovered:
   - vars.setting.data.PROVIDER == "beta" && vars.setting.data.CURRENCY == "JPY"
   - vars.pay.status.observedGeneration == 2 && vars.pay.status.updatedReplicas == 2
 undo:

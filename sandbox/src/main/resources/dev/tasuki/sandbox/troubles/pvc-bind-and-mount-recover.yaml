@@ -40,5 +40,5 @@ controllers:                              # the CSI driver, once it has been res
             claimRef: { namespace: unbound-$ROUND, name: data, uid: "${vars.it.metadata.uid}" }
 alert: { name: KubernetesPersistentvolumeclaimPending, labels: { namespace: unbound-$ROUND, persistentvolumeclaim: data } }
 finding: [ebs-csi-controller has said nothing]
-mended: [vars.claim.status.phase == "Bound"]
+recovered: [vars.claim.status.phase == "Bound"]
 afterwards: [{ delete: /apis/apps/v1/namespaces/kube-system/deployments/ebs-csi-controller }]

@@ -43,7 +43,7 @@ arrange:
 params: { namespace: restore-$ROUND, claim: data, workload: Deployment/db, snapshot: nightly }
 finding: [nightly is ready, stop the 1 pod]
 kill-at: delete persistentvolumeclaims
-mended:
+recovered:
   - vars.claim.spec.dataSource.name == "nightly" && vars.db.status.readyReplicas == 1
   - vars.volume.spec.persistentVolumeReclaimPolicy == "Retain"
 undo:

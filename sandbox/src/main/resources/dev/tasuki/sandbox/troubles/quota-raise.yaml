@@ -38,4 +38,4 @@ alert:
   labels: { namespace: AWS/Usage, metric: ResourceCount, Service: EC2, Resource: vCPU, Class: Standard/OnDemand }
 finding: ["62", ask for 96]
 kill-at: service-quotas:RequestServiceQuotaIncrease
-mended: [vars.quota.Value == 96]
+recovered: [vars.quota.Value == 96]

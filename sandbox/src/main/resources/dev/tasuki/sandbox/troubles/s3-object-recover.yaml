@@ -19,7 +19,7 @@ arrange:
 finding: [1 object was deleted, and 1 written]
 params: { bucket: orders-$ROUND, wholeBucket: true, time: "${vars.good}" }
 kill-at: s3:CopyObject
-mended: ["vars.objects.Contents.map(o, o.Size) == [4, 4]"]
+recovered: ["vars.objects.Contents.map(o, o.Size) == [4, 4]"]
 undo:
   at: s3:CopyObject
   restores: ["vars.objects.Contents.map(o, [o.Key, o.Size])"]

@@ -16,7 +16,7 @@ alert:
 finding: [is DISABLED, cron(0 18]
 kill-at: events:EnableRule
 repeats: ["events:EnableRule"]
-mended: ['vars.rule.State == "ENABLED"']
+recovered: ['vars.rule.State == "ENABLED"']
 undo:
   at: events:EnableRule
   restores: [vars.rule.State]

@@ -33,7 +33,7 @@ finding: [lacks 1 of 1, in place of 20 %]
 params: { keepFor: 5s }
 kill-at: autoscaling:UpdateAutoScalingGroup
 repeats: ["autoscaling:UpdateAutoScalingGroup"]
-mended: ['vars.group.Instance == "InService" && vars.group.OnDemand == 20']
+recovered: ['vars.group.Instance == "InService" && vars.group.OnDemand == 20']
 undo:
   at: autoscaling:UpdateAutoScalingGroup
   restores: [vars.group.OnDemand]

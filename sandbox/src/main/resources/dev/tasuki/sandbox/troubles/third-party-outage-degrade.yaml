@@ -31,13 +31,13 @@ aws:                                      # moto cannot move messages
       resource: queues/pay-dlq
       set: { MessageRetentionPeriod: "${request.Attributes.MessageRetentionPeriod}" }
     - { operation: "sqs:StartMessageMoveTask", when: { MaxNumberOfMessagesPerSecond: 1 }, resource: queues/pay-dlq,
-        set: { ApproximateNumberOfMessages: "110", Trial: RUNNING }, answer: { TaskHandle: trial } }
-    - { operation: "sqs:CancelMessageMoveTask", resource: queues/pay-dlq, set: { Trial: CANCELLED }, answer: {} }
+        set: { ApproximateNumberOfMessages: "110", Sample: RUNNING }, answer: { TaskHandle: sample } }
+    - { operation: "sqs:CancelMessageMoveTask", resource: queues/pay-dlq, set: { Sample: CANCELLED }, answer: {} }
     - { operation: "sqs:StartMessageMoveTask", resource: queues/pay-dlq, set: { ApproximateNumberOfMessages: "0" }, answer: { TaskHandle: move-1 } }
     - operation: sqs:ListMessageMoveTasks
       resource: queues/pay-dlq
       while: { ApproximateNumberOfMessages: "110" }
-      answer: { Results: [{ Status: "${resource.Trial}", TaskHandle: trial, MaxNumberOfMessagesPerSecond: 1, ApproximateNumberOfMessagesMoved: 10 }] }
+      answer: { Results: [{ Status: "${resource.Sample}", TaskHandle: sample, MaxNumberOfMessagesPerSecond: 1, ApproximateNumberOfMessagesMoved: 10 }] }
     - operation: sqs:ListMessageMoveTasks
       resource: queues/pay-dlq
       while: { ApproximateNumberOfMessages: "0" }
@@ -61,9 +61,9 @@ alert:
 finding: [HTTP 503, 120 dead letters, expire after 96 hours]
 params: { steady: 5s }
 kill-at: sqs:StartMessageMoveTask
-mended:
+recovered:
   - vars.consumer.rested && vars.consumer.State == "Enabled"
-  - vars.queue.MessageRetentionPeriod == "1209600" && vars.dead.ApproximateNumberOfMessages == "0" && vars.dead.Trial == "CANCELLED"
+  - vars.queue.MessageRetentionPeriod == "1209600" && vars.dead.ApproximateNumberOfMessages == "0" && vars.dead.Sample == "CANCELLED"
 undo:
   at: lambda:UpdateEventSourceMapping
   restores:

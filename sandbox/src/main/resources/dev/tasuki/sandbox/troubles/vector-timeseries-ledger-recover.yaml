@@ -23,4 +23,4 @@ alert:
   labels: { namespace: AWS/ES, metric: FreeStorageSpace, DomainName: vectors-$ROUND }
 finding: [4 of 100 GiB]
 kill-at: opensearch:UpdateDomainConfig
-mended: [vars.domain.Size == 150]
+recovered: [vars.domain.Size == 150]

@@ -33,7 +33,7 @@ params: { volume: media-$ROUND/files, need: speed }
 finding: [depends on burst credits]
 kill-at: efs:UpdateFileSystem
 repeats: ["efs:UpdateFileSystem"]
-mended: ['vars.system.ThroughputMode == "elastic"']
+recovered: ['vars.system.ThroughputMode == "elastic"']
 undo:
   at: efs:UpdateFileSystem
   restores: [vars.system]

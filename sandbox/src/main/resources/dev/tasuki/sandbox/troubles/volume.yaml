@@ -44,6 +44,6 @@ alert:
   labels: { namespace: orders-$ROUND, persistentvolumeclaim: data, severity: critical }
 finding: [is 97 % full, grow it to 150Gi]
 kill-at: patch persistentvolumeclaims
-mended:
+recovered:
   - vars.claim.status.capacity.storage == "150Gi"
   - vars.snapshots.Snapshots.exists_one(s, s.VolumeId == vars.disk.VolumeId)

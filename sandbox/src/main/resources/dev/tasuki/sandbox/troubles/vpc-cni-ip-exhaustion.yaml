@@ -32,7 +32,7 @@ watch:
 alert: { name: EksAvailableIPs, labels: { round: "$ROUND" } }
 finding: ["subnet-0a1b: 2", delete 1 leftover interface]
 kill-at: eks:UpdateAddon
-mended: [size(vars.subnet.interfaces) == 0, vars.subnet.settings.contains("WARM_IP_TARGET")]
+recovered: [size(vars.subnet.interfaces) == 0, vars.subnet.settings.contains("WARM_IP_TARGET")]
 undo:
   at: eks:UpdateAddon
   restores: [vars.subnet.settings]

@@ -175,7 +175,7 @@ class AwsStandInTest {
         "answers: [{operation: ec2:CreateVolume, create: v/a, set: {Size: big}, answer: '${resource}'}]");
     assertThat(caller.outcome("ec2:CreateVolume", "{}"))
         .startsWith("400")
-        .contains("does not play", "big");
+        .contains("does not implement", "big");
     assertThat(aws.resource("v/a").isMissingNode()).isTrue();
   }
 
@@ -190,7 +190,7 @@ class AwsStandInTest {
   void whatNobodyPlaysAndRubbishAreRefused(String operation) {
     assertThat(caller.outcome(operation, "{}"))
         .startsWith("400")
-        .contains("the stand-in does not play " + operation);
+        .contains("the fake AWS does not implement " + operation);
     aws.answerEverything();
     Request good = StandInCaller.call(operation, "{}", "AKIATEST").request();
     assertThat(List.of("%zz<{", "[1]", "Action=Nothing"))
@@ -201,7 +201,7 @@ class AwsStandInTest {
                             new Request(
                                 "POST", good.rawPath(), "", good.headers(), Content.of(body))))
                     .startsWith("400")
-                    .contains("the stand-in does not play"));
+                    .contains("the fake AWS does not implement"));
     assertThat(aws.effects().effects()).isEmpty();
     assertThat(caller.outcome(good)).startsWith("20");
   }

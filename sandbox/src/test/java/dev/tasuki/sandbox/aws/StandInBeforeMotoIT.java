@@ -98,7 +98,7 @@ class StandInBeforeMotoIT {
   void aGapOfMotoIsARefusal(String operation, String parameters) {
     assertThat(caller.outcome(operation, parameters))
         .startsWith("400")
-        .contains("the stand-in does not play " + operation);
+        .contains("the fake AWS does not implement " + operation);
   }
 
   @Test

@@ -156,7 +156,7 @@ class PodHandsIT {
   private void nodeIsIll() {
     shop.edit(
         shop.client().nodes().withName(shop.node(1)),
-        node -> node.getMetadata().getAnnotations().put("tasuki.dev/ill", "yes"));
+        node -> node.getMetadata().getAnnotations().put("tasuki.dev/unhealthy", "yes"));
     shop.editStatus(
         shop.client().nodes().withName(shop.node(1)),
         node ->

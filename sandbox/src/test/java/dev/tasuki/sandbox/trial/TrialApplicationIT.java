@@ -110,7 +110,7 @@ final class TrialApplicationIT {
     new WrittenFiles(folder).with("b.test.yaml", "test: a-weak\ncases: []\n");
     Ran broken = run("--case", "passes", folder.toString());
     assertThat(broken.code()).isEqualTo(1);
-    assertThat(broken.out()).contains("did you mean \"a-week\"?").contains("cannot be played");
+    assertThat(broken.out()).contains("did you mean \"a-week\"?").contains("cannot be run");
   }
 
   @Test

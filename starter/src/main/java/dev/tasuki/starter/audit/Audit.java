@@ -58,7 +58,7 @@ public final class Audit {
    */
   public void refused(String what, String who, String about, RunbookException why) {
     Counter.builder("tasuki.refusals")
-        .description("What was refused to people, integrations and strangers, by error code.")
+        .description("Refused requests of users, integrations and unknown callers, by error code.")
         .tags("what", what, "code", why.error().id())
         .register(meters)
         .increment();

@@ -69,7 +69,7 @@ public final class OverviewGauges implements AutoCloseable {
         meters,
         Waiting.What.QUESTION,
         "tasuki.questions",
-        "Questions and forms that the group has to answer");
+        "Approval requests and forms that the group has to answer");
     open(meters, Waiting.What.HOLD, "tasuki.holds", "Held steps that wait for the group's order");
     open(
         meters,
@@ -153,7 +153,7 @@ public final class OverviewGauges implements AutoCloseable {
       failing = true;
     } catch (RuntimeException e) {
       // The schedule would end silently.
-      LOG.error("{}: looking how runs stand failed", RunbookError.INTERNAL_ERROR.id(), e);
+      LOG.error("{}: reading the status of runs failed", RunbookError.INTERNAL_ERROR.id(), e);
       failing = true;
     }
   }

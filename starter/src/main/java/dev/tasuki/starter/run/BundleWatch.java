@@ -103,7 +103,7 @@ final class BundleWatch {
     if (!errors.isEmpty()) {
       throw new RunbookException(
           RunbookError.BUNDLE_REFUSED,
-          "the bundle has %d errors under this starter's tasuki.yml; mend them, and pack it again with"
+          "the bundle has %d errors under this starter's tasuki.yml; fix them, and pack it again with"
                   .formatted(errors.size())
               + " this --config. The first of them:\n"
               + ProblemRenderer.text(

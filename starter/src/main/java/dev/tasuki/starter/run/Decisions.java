@@ -252,12 +252,15 @@ public final class Decisions {
     if (open.isEmpty()) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED,
-          "no question is open at \"" + Bounded.line(request.gate(), 200) + "\"" + others(view));
+          "no approval request is open at \""
+              + Bounded.line(request.gate(), 200)
+              + "\""
+              + others(view));
     }
     Question question = open.get();
     if (request.revision() < 1 || !PREFIX.matcher(hex).matches()) {
       throw changed(
-          "the decision does not say which question it answers; show the run, then send revision"
+          "the decision does not say which approval request it answers; show the run, then send revision"
               + " and digest (at least 8 hexadecimal digits) of what you saw",
           question);
     }
@@ -265,7 +268,7 @@ public final class Decisions {
       throw changed(
           "the decision is about digest \""
               + hex
-              + "\", and the open question is another one;"
+              + "\", and the open approval request has another;"
               + " read it, then decide again",
           question);
     }

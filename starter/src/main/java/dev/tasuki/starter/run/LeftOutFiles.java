@@ -40,9 +40,10 @@ public final class LeftOutFiles implements AutoCloseable {
     try {
       runbooks.leftOut().stream().limit(MOST).forEach(this::tell);
     } catch (RunbookException e) {
-      LOG.info("people cannot be told yet which runbooks are left out: {}", e.getMessage());
+      LOG.info(
+          "the notice about runbooks that are not loaded cannot be sent yet: {}", e.getMessage());
     } catch (RuntimeException e) {
-      LOG.error("people cannot be told which runbooks are left out, by a mistake of Tasuki", e);
+      LOG.error("the notice about runbooks that are not loaded failed with an internal error", e);
     }
   }
 

@@ -68,7 +68,7 @@ public final class SwitchesWatch {
       failing = false;
     } catch (RuntimeException e) {
       if (!failing) {
-        LOG.info("pauses and freezes cannot be looked at now: {}", e.getMessage());
+        LOG.info("pauses and freezes cannot be read now: {}", e.getMessage());
       }
       failing = true;
     }

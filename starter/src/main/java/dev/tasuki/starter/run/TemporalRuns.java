@@ -328,7 +328,9 @@ public final class TemporalRuns {
       if (!lane.tryAcquire(QUEUE.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new RunbookException(
             RunbookError.NO_WORKER,
-            "too many people say something to \"" + id + "\" at once; nothing was sent. Try again");
+            "too many requests were sent to \""
+                + id
+                + "\" at once; yours was not delivered. Try again");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -168,7 +168,7 @@ public record WireCall(
     return error(
         400,
         NOT_PLAYED,
-        "the stand-in does not play " + operation.fullName() + ": " + ShortText.of(why, 300));
+        "the fake AWS does not implement " + operation.fullName() + ": " + ShortText.of(why, 300));
   }
 
   private String wrapper() {

@@ -8,5 +8,5 @@ secret:
   - PropertyDifference.actualValue
   - PropertyDifference.expectedValue
 changes:
-  DetectStackDrift: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
-  DetectStackResourceDrift: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  DetectStackDrift: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }
+  DetectStackResourceDrift: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }

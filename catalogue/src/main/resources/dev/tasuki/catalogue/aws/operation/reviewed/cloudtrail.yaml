@@ -23,4 +23,4 @@ changes:
       answer: { name: "${params.name}", s3BucketName: "${params.s3BucketName}", trailARN: "${result.trail.trailARN}" }
   DeleteTrail: { risk: irreversible, repeat: safe, done: [TrailNotFoundException] }
   PutEventSelectors: { risk: disruptive, repeat: safe }
-  StartQuery: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  StartQuery: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }

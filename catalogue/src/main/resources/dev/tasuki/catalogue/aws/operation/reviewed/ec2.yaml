@@ -161,15 +161,15 @@ changes:
   CreateSubnet: { risk: disruptive, repeat: ask }
   ReleaseAddress: { risk: irreversible, repeat: safe, done: [InvalidAllocationID.NotFound] }
 
-  CreateNetworkInsightsPath: { risk: temporary, repeat: token, no-undo: It only looks anew. }
-  StartNetworkInsightsAnalysis: { risk: temporary, repeat: token, no-undo: It only looks anew. }
+  CreateNetworkInsightsPath: { risk: temporary, repeat: token, no-undo: It only runs an analysis. }
+  StartNetworkInsightsAnalysis: { risk: temporary, repeat: token, no-undo: It only runs an analysis. }
   DeleteNetworkInsightsAnalysis:
     risk: temporary
     repeat: safe
     done: [InvalidNetworkInsightsAnalysisId.NotFound]
-    no-undo: It only removes what was made to look.
+    no-undo: It only removes what was created for an analysis.
   DeleteNetworkInsightsPath:
     risk: temporary
     repeat: safe
     done: [InvalidNetworkInsightsPathId.NotFound]
-    no-undo: It only removes what was made to look.
+    no-undo: It only removes what was created for an analysis.

@@ -4,7 +4,7 @@ looks:
   addon: { by: DescribeAddon, with: { clusterName: "${params.clusterName}", addonName: "${params.addonName}" }, absent: [ResourceNotFoundException] }
   nodegroup: { by: DescribeNodegroup, with: { clusterName: "${params.clusterName}", nodegroupName: "${params.nodegroupName}" } }
 changes:
-  StartInsightsRefresh: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  StartInsightsRefresh: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }
   UpdateClusterVersion:
     risk: dangerous
     repeat: token

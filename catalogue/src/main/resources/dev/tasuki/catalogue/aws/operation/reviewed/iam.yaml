@@ -7,8 +7,8 @@ grants-access:
   - SendDelegationToken
 not-secret: [removePrivateKey]
 changes:
-  GenerateCredentialReport: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
-  GenerateServiceLastAccessedDetails: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
+  GenerateCredentialReport: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }
+  GenerateServiceLastAccessedDetails: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }
   UpdateAccessKey: { risk: dangerous, repeat: safe }
   DeleteAccessKey: { risk: irreversible, repeat: safe, done: [NoSuchEntity] }
   DeleteLoginProfile: { risk: dangerous, repeat: safe, done: [NoSuchEntity] }

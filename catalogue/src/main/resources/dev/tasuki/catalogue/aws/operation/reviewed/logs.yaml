@@ -2,8 +2,8 @@ reads: [FilterLogEvents, TestMetricFilter, TestTransformer]
 looks:
   groups: { by: DescribeLogGroups, with: { logGroupNamePrefix: "${params.logGroupName}" } }
 changes:
-  StartQuery: { risk: temporary, repeat: safe, no-undo: It only looks anew. }
-  StopQuery: { risk: temporary, repeat: safe, no-undo: It only removes what was made to look. }
+  StartQuery: { risk: temporary, repeat: safe, no-undo: It only runs an analysis. }
+  StopQuery: { risk: temporary, repeat: safe, no-undo: It only removes what was created for an analysis. }
   # A shorter retention deletes events.
   PutRetentionPolicy:
     risk: dangerous
