@@ -5,12 +5,12 @@ given:
   answers:
     drain: { evictedCount: 2 }
     others: { items: [ { name: n1 }, { name: n2, ready: true } ] }
-  people:
+  responders:
     - { at: drain, by: hanako, approve: true, after: 2m }
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], asked: [] }
   - name: a node is emptied once a person agrees
     expect:
@@ -21,7 +21,7 @@ cases:
   - name: a refused drain puts the node back
     answers:
       drain: { error: denied }
-    people:
+    responders:
       - { at: drain, by: hanako, approve: true }
       - { at: drain, by: taro, choose: abort, reason: no right to evict }
     expect: { outcome: aborted, ran: [aside], undone: [aside] }
@@ -30,7 +30,7 @@ cases:
       drain:
         - blocked: [ { namespace: shop, pod: db-0, budget: db, reason: the budget allows no disruption } ]
         - { evictedCount: 1 }
-    people:
+    responders:
       - { at: drain, by: hanako, approve: true }
       - { at: assert-1, by: hanako, choose: retry, after: 5m }
     expect: { outcome: done, ran: [aside, drain, drain] }

@@ -33,6 +33,7 @@ final class ExpectationsParser {
         .filter(RunState::outcome)
         .forEach(state -> outcomes.put(state.word(), state));
     Predicate<StepPath> undoing = path -> path.role() == StepPath.Role.UNDO;
+    String failedRollbacks = reader.keyOr("failed-rollbacks", "debts");
     Expectations expect =
         new Expectations(
             wanted("outcome", reader.word("outcome", outcomes)),
@@ -45,7 +46,7 @@ final class ExpectationsParser {
             wanted("message", reader.text("message")),
             paths("asked", "a gate or form", context::asks),
             paths("reads", "a read", undoing.negate().and(StepPath::reads)),
-            paths("debts", "a step that has an undo", context::undone)
+            paths(failedRollbacks, "a step that has an undo", context::undone)
                 .orElseGet(() -> new Wanted<>(List.of(), reader.place())),
             outputs(),
             states(),

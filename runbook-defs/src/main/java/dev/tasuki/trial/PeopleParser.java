@@ -36,7 +36,7 @@ final class PeopleParser {
   List<PersonAct> people(List<YamlNode> nodes) {
     List<PersonAct> people = new ArrayList<>();
     for (YamlNode node : nodes) {
-      MappingReader.of(node, "an entry of \"people\"", context.problems)
+      MappingReader.of(node, "the entry of a responder", context.problems)
           .flatMap(this::act)
           .ifPresent(people::add);
     }

@@ -37,6 +37,7 @@ final class SettingParser {
     reader.entries("params").stream()
         .filter(entry -> !(entry.value() instanceof Nothing))
         .forEach(entry -> parameters.put(entry.name(), entry.value()));
+    String responders = reader.keyOr("responders", "people");
     return new Setting(
         reader.word("mode", modes),
         reader.mapping("target").map(this::target),
@@ -47,8 +48,8 @@ final class SettingParser {
         reader.bool("drill"),
         parameters,
         replies.answers(reader.entries("answers")),
-        reader.find("people").map(_ -> people.people(reader.list("people"))),
-        people.people(reader.list("more-people")),
+        reader.find(responders).map(_ -> people.people(reader.list(responders))),
+        people.people(reader.list(reader.keyOr("more-responders", "more-people"))),
         reader.mapping("alert").map(TrialAlert::read));
   }
 

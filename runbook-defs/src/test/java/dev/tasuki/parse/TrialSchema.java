@@ -32,12 +32,12 @@ final class TrialSchema {
             schema(
                 "test", id("The runbook that is tested.", SchemaParts.KEBAB),
                 "given", object("Holds for all cases; a case's own wins.", List.of(), setting()),
-                "cases", list("The cases.", ref("trial")))));
+                "cases", list("The cases.", ref("testCase")))));
     Map<String, Object> trial = new LinkedHashMap<>();
     trial.put("name", text("A sentence about behaviour."));
     trial.putAll(setting());
     trial.put("expect", ref("expect"));
-    definitions.put("trial", object("A case.", List.of("name", "expect"), trial));
+    definitions.put("testCase", object("A case.", List.of("name", "expect"), trial));
     definitions.put("expect", expect());
     definitions.put("person", person());
     definitions.put(
@@ -57,63 +57,75 @@ final class TrialSchema {
 
   private static Map<String, Object> setting() {
     return schema(
-        "params", schema("description", "Parameters of the run.", "type", TREE),
+        "params",
+        schema("description", "Parameters of the run.", "type", TREE),
         "mode",
-            word(
-                "How far it goes; execute if left out.",
-                Arrays.stream(Mode.values()).map(Mode::word).toList()),
+        word(
+            "How far it goes; execute if left out.",
+            Arrays.stream(Mode.values()).map(Mode::word).toList()),
         "target",
-            object(
-                "Where it runs.",
-                List.of("name"),
-                schema(
-                    "name", text("Its name."),
-                    "kind", word("Its kind.", Keywords.TARGETS.keySet()),
-                    "account", text("The account's name."),
-                    "id", text("The account's twelve digits."),
-                    "eks", text("EKS's name of the cluster."),
-                    "region", text("Its region."),
-                    "environment", text("Its environment; production if left out."),
-                    "owner", text("The group that owns it."))),
-        "now", text("When the run starts: 2026-11-22T09:00:00Z."),
-        "requester", text("Who asked for the run."),
-        "reason", text("Why."),
-        "incident", text("The incident that the run belongs to."),
-        "drill", bool("Whether it is practice."),
-        "answers",
+        object(
+            "Where it runs.",
+            List.of("name"),
             schema(
-                "description",
-                "By step id, guard or action: an output, { error }, { crash, then }, or a list of"
-                    + " them.",
-                "type",
-                TREE),
-        "people", list("What people do, in order.", ref("person")),
-        "more-people", list("The same, after what is given for all cases.", ref("person")),
+                "name", text("Its name."),
+                "kind", word("Its kind.", Keywords.TARGETS.keySet()),
+                "account", text("The account's name."),
+                "id", text("The account's twelve digits."),
+                "eks", text("EKS's name of the cluster."),
+                "region", text("Its region."),
+                "environment", text("Its environment; production if left out."),
+                "owner", text("The group that owns it."))),
+        "now",
+        text("When the run starts: 2026-11-22T09:00:00Z."),
+        "requester",
+        text("Who asked for the run."),
+        "reason",
+        text("Why."),
+        "incident",
+        text("The incident that the run belongs to."),
+        "drill",
+        bool("Whether it is practice."),
+        "answers",
+        schema(
+            "description",
+            "By step id, guard or action: an output, { error }, { crash, then }, or a list of"
+                + " them.",
+            "type",
+            TREE),
+        "responders",
+        list("What approvers and responders do, in order.", ref("person")),
+        "more-responders",
+        list("The same, after what is given for all cases.", ref("person")),
+        "people",
+        formerNameOf("responders"),
+        "more-people",
+        formerNameOf("more-responders"),
         "alert",
-            object(
-                "An alert that the triggers are asked about; nothing is run.",
-                List.of(),
-                schema(
-                    "name",
-                    text("Its name, the label alertname."),
-                    "source",
-                    word("Where it comes from.", Keywords.SOURCES),
-                    "severity",
-                    text("critical, high, medium, low or info."),
-                    "account",
-                    text("The id of its AWS account."),
-                    "region",
-                    text("Its AWS region."),
-                    "cluster",
-                    text("The ARN or name of its cluster."),
-                    "resources",
-                    list("What it is about.", text("An ARN or id.")),
-                    "detail",
-                    schema("description", "The source's own fields.", "type", TREE),
-                    "labels",
-                    schema("description", "Its labels.", "type", TREE),
-                    "annotations",
-                    schema("description", "Its annotations.", "type", TREE))));
+        object(
+            "An alert that the triggers are asked about; nothing is run.",
+            List.of(),
+            schema(
+                "name",
+                text("Its name, the label alertname."),
+                "source",
+                word("Where it comes from.", Keywords.SOURCES),
+                "severity",
+                text("critical, high, medium, low or info."),
+                "account",
+                text("The id of its AWS account."),
+                "region",
+                text("Its AWS region."),
+                "cluster",
+                text("The ARN or name of its cluster."),
+                "resources",
+                list("What it is about.", text("An ARN or id.")),
+                "detail",
+                schema("description", "The source's own fields.", "type", TREE),
+                "labels",
+                schema("description", "Its labels.", "type", TREE),
+                "annotations",
+                schema("description", "Its annotations.", "type", TREE))));
   }
 
   private static Map<String, Object> expect() {
@@ -122,30 +134,48 @@ final class TrialSchema {
         List.of(),
         schema(
             "outcome",
-                word(
-                    "How it ended.",
-                    Arrays.stream(RunState.values())
-                        .filter(RunState::outcome)
-                        .map(RunState::word)
-                        .toList()),
-            "ran", steps("Changes that succeeded, in order."),
-            "undone", steps("Steps that were undone, in order."),
-            "finally", steps("Steps of a finally that ran, in order."),
-            "message", text("What its message contains."),
-            "asked", steps("Gates and forms, in order."),
-            "reads", steps("Reads, in order."),
-            "debts", steps("Undos that are owed; [] if left out."),
-            "outputs", schema("description", "Name to value.", "type", TREE),
-            "states", schema("description", "Step to state.", "type", TREE),
-            "within", duration("Virtual time at most."),
+            word(
+                "How it ended.",
+                Arrays.stream(RunState.values())
+                    .filter(RunState::outcome)
+                    .map(RunState::word)
+                    .toList()),
+            "ran",
+            steps("Changes that succeeded, in order."),
+            "undone",
+            steps("Steps that were undone, in order."),
+            "finally",
+            steps("Steps of a finally that ran, in order."),
+            "message",
+            text("What its message contains."),
+            "asked",
+            steps("Gates and forms, in order."),
+            "reads",
+            steps("Reads, in order."),
+            "failed-rollbacks",
+            steps("Changes whose undo failed; [] if left out."),
+            "debts",
+            formerNameOf("failed-rollbacks"),
+            "outputs",
+            schema("description", "Name to value.", "type", TREE),
+            "states",
+            schema("description", "Step to state.", "type", TREE),
+            "within",
+            duration("Virtual time at most."),
             "inputs",
-                schema("description", "Action to inputs that it was called with.", "type", TREE),
+            schema("description", "Action to inputs that it was called with.", "type", TREE),
             "starts",
-                schema(
-                    "description",
-                    "What the alert starts: { target, start, params }, or false.",
-                    "type",
-                    List.of(TREE, "boolean"))));
+            schema(
+                "description",
+                "What the alert starts: { target, start, params }, or false.",
+                "type",
+                List.of(TREE, "boolean"))));
+  }
+
+  /** A list that editors accept, and do not suggest. */
+  private static Map<String, Object> formerNameOf(String key) {
+    return schema(
+        "description", "The former name of " + key + ".", "type", "array", "doNotSuggest", true);
   }
 
   private static Map<String, Object> steps(String description) {

@@ -119,7 +119,7 @@ final class TrialParserTest {
                     cases:
                       - name: a case
                         answers: { pod: { nodeName: 0x10, labels: { zone: 007 }, restarts: 3 } }
-                        people: [ { at: pick, by: hanako, answer: { commit: 12e34 } } ]
+                        responders: [ { at: pick, by: hanako, answer: { commit: 12e34 } } ]
                         expect: { outcome: done }
                     """),
                 runbooks,
@@ -190,14 +190,14 @@ final class TrialParserTest {
                       now: 2026-11-22T09:00:00Z
                       params: { node: n1, patience: 1m }
                       answers: { fleet: { items: [] }, recovers: { ready: true } }
-                      people: [ { at: replace, by: hanako, approve: true } ]
+                      responders: [ { at: replace, by: hanako, approve: true } ]
                     cases:
                       - { name: as given, expect: { outcome: done } }
                       - name: its own
                         mode: execute
                         params: { node: n2 }
                         answers: { recovers: [ { ready: false }, { error: denied } ] }
-                        people: []
+                        responders: []
                         expect: { ran: [], within: 1h30m }
                     """),
                 RUNBOOKS,
@@ -224,6 +224,40 @@ final class TrialParserTest {
     assertThat(own.people()).isEmpty();
     assertThat(own.expect().within().map(Wanted::value)).contains(Duration.ofMinutes(90));
     assertThat(own.expect().debts().value()).isEmpty();
+  }
+
+  @Test
+  void theFormerNamesOfKeysStillWorkBesideTheNewOnes() {
+    Problems problems = new Problems();
+    List<TrialCase> cases =
+        TrialParser.parse(
+                new SourceText(
+                    "t.yaml",
+                    """
+                    test: node-replace
+                    given:
+                      params: { node: n1 }
+                      people: [ { at: replace, by: hanako, approve: true } ]
+                    cases:
+                      - name: former
+                        more-people: [ { at: replace, by: taro, approve: true } ]
+                        expect: { debts: [cordon] }
+                      - name: new
+                        more-responders: [ { at: replace, by: taro, approve: true } ]
+                        expect: { failed-rollbacks: [cordon] }
+                    """),
+                RUNBOOKS,
+                problems)
+            .map(Trial::cases)
+            .orElse(List.of());
+    assertThat(problems.sorted()).isEmpty();
+    assertThat(cases)
+        .hasSize(2)
+        .allSatisfy(
+            one -> {
+              assertThat(one.people()).hasSize(2);
+              assertThat(one.expect().debts().value()).containsExactly("cordon");
+            });
   }
 
   /** A mutation of a good file gives problems or a test, never an exception. */

@@ -2,7 +2,7 @@ test: node-replace
 given: { params: { node: n1 } }
 cases:
   - name: one
-    people:
+    responders:
       - { at: drain, by: hanako, approve: true }
       - { at: replace, by: hanako, answer: { nodes: [n1] } }
       - { at: repalce, by: hanako, approve: true }

@@ -63,6 +63,11 @@ public final class MappingReader {
     return mapping.entry(key).map(Entry::value).filter(value -> !(value instanceof Nothing));
   }
 
+  /** The name to read a renamed key by: {@code former} if the file has only that one. */
+  public String keyOr(String key, String former) {
+    return mapping.entry(key).isEmpty() && mapping.entry(former).isPresent() ? former : key;
+  }
+
   /** Where the key stands; the mapping itself if it is left out. */
   public Place keyPlace(String key) {
     return mapping.entry(key).map(entry -> entry.key().place()).orElse(mapping.place());

@@ -80,7 +80,7 @@ class SentencesTest {
             ja(
                 "the run is held at \"x\": "
                     + "no node \"%s\"".formatted(value)
-                    + " (nobody in \"people\" answers it)"))
+                    + " (no responder in the test answers it)"))
         .contains(value);
   }
 

@@ -109,7 +109,7 @@ final class PlayedPeople {
     Optional<PersonAct> act =
         left.stream().filter(one -> one.at().equals(asked.path())).findFirst();
     if (act.isEmpty()) {
-      ledger.trouble(what + " (nobody in \"people\" answers it)");
+      ledger.trouble(what + " (no responder in the test answers it)");
       clock.stop();
       begin(this::breakOff);
       return;

@@ -24,7 +24,7 @@ final class TrialRunnerTest {
         target: { name: prod-a }
         params: { node: n1 }
         answers: { look: { name: n1, ready: true } }
-        people: [ { at: group, by: hanako, approve: true, after: 2m } ]
+        responders: [ { at: group, by: hanako, approve: true, after: 2m } ]
       cases:
       """;
 
@@ -96,7 +96,7 @@ final class TrialRunnerTest {
                     answers:
                       look: { error: denied }
                       post: [ { error: denied }, {} ]
-                    people:
+                    responders:
                       - { at: look, by: taro, choose: done, fields: { ready: "true" }, proof: T-1 }
                       - { at: group, by: hanako, approve: true }
                       - { at: post, by: taro, choose: retry, input: { text: "in vain" } }
@@ -118,7 +118,7 @@ final class TrialRunnerTest {
                 + """
                   - name: everything is wrong
                     answers: { post: { error: denied } }
-                    people:
+                    responders:
                       - { at: group, by: hanako, approve: true }
                       - { at: post, by: taro, choose: abort, reason: no channel }
                     expect:
@@ -174,13 +174,13 @@ final class TrialRunnerTest {
             WrittenFiles.CORDON,
             GIVEN
                 + """
-                  - { name: nobody, people: [], expect: { asked: [group] } }
+                  - { name: nobody, responders: [], expect: { asked: [group] } }
                   - name: too many
                     answers: { look: { ready: false } }
                     expect: { outcome: refused }
                 """);
     assertThat(text(results.get(0)))
-        .contains("the gate at \"group\" asks: Cordon n1? (nobody in \"people\" answers it)");
+        .contains("the gate at \"group\" asks: Cordon n1? (no responder in the test answers it)");
     assertThat(text(results.get(1))).contains("hanako at \"group\" was never asked");
   }
 
@@ -215,20 +215,20 @@ final class TrialRunnerTest {
             given: { target: { name: prod-a }, answers: { broken: { error: denied } } }
             cases:
               - name: nobody answers the held branch
-                people: [ { at: form, by: hanako, answer: {}, after: 10m } ]
+                responders: [ { at: form, by: hanako, answer: {}, after: 10m } ]
                 expect: { outcome: done }
               - name: the run is over before the second one comes
-                people:
+                responders:
                   - { at: form, by: hanako, answer: {}, after: 10m }
                   - { at: broken, by: taro, choose: retry, after: 20m }
                 expect: { outcome: done }
               - name: and the clock still goes on in the next case
                 answers: { broken: { ok: true } }
-                people: [ { at: form, by: hanako, answer: {}, after: 30m } ]
+                responders: [ { at: form, by: hanako, answer: {}, after: 30m } ]
                 expect: { outcome: done }
             """);
     assertThat(text(results.get(0)))
-        .contains("the run is held at \"broken\"", "(nobody in \"people\" answers it)");
+        .contains("the run is held at \"broken\"", "(no responder in the test answers it)");
     assertThat(text(results.get(1))).contains("taro came too late to \"broken\"");
     assertThat(results.get(2).findings()).isEmpty();
   }
@@ -301,7 +301,7 @@ final class TrialRunnerTest {
                   - name: unknown
                     answers:
                       cordon: { crash: after }
-                    expect: { outcome: done, ran: [cordon, post], debts: [] }
+                    expect: { outcome: done, ran: [cordon, post], failed-rollbacks: [] }
                 """);
     assertThat(result.findings()).isEmpty();
   }

@@ -302,7 +302,7 @@ public final class ModelFiles {
     answers.forEach(answer -> test.append("    ").append(answer).append('\n'));
     test.append("cases:\n  - name: does what the model does\n");
     if (!model.people.isEmpty()) {
-      test.append("    people:\n");
+      test.append("    responders:\n");
       model.people.forEach(
           word ->
               test.append(
@@ -313,7 +313,7 @@ public final class ModelFiles {
     list(test, "undone", model.undone);
     list(test, "finally", model.lastly);
     list(test, "asked", model.asked);
-    list(test, "debts", model.debts);
+    list(test, "failed-rollbacks", model.debts);
     return test.toString();
   }
 

@@ -7,8 +7,8 @@ given:
     logs: [{ isLogging: false }, { isLogging: true }]
 cases:
   - name: the trail logs again
-    people: [{ at: start, by: hanako, approve: true }]
+    responders: [{ at: start, by: hanako, approve: true }]
     expect: { outcome: done, ran: [start] }
   - name: nothing is changed without an approval
-    people: [{ at: start, by: hanako, approve: false }]
+    responders: [{ at: start, by: hanako, approve: false }]
     expect: { outcome: denied, ran: [] }

@@ -6,5 +6,5 @@ cases:
     answers:
       keep: { keyId: k-1 }
       kept: { keyMetadata: { keyState: Disabled } }
-    people: [{ at: keep, by: hanako, approve: true }, { at: keep, by: jiro, approve: true }]
+    responders: [{ at: keep, by: hanako, approve: true }, { at: keep, by: jiro, approve: true }]
     expect: { outcome: done, ran: [keep] }

@@ -6,7 +6,7 @@ cases:
     answers:
       open: { returnValue: true }
       healthy: { targetHealthDescriptions: [{ targetHealth: { state: unhealthy } }] }
-    people:
+    responders:
       - { at: open, by: hanako, approve: true }
       - { at: healthy, by: hanako, choose: undo }
       - { at: open/undo, by: hanako, choose: retry }

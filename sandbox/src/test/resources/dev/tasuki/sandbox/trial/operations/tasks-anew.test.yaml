@@ -6,5 +6,5 @@ cases:
     answers:
       deploy: { service: { desiredCount: 3 } }
       steady: { services: [{ runningCount: 3 }] }
-    people: [{ at: deploy, by: hanako, approve: true }, { at: deploy, by: jiro, approve: true }]
+    responders: [{ at: deploy, by: hanako, approve: true }, { at: deploy, by: jiro, approve: true }]
     expect: { outcome: done, ran: [deploy] }

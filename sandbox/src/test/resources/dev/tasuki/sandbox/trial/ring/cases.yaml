@@ -3,7 +3,7 @@ given:
   answers:
     alertmanager.query: { alerts: [{ name: KubeJobFailed, labels: { namespace: batch } }] }
     aws.call: { metricAlarms: [{ alarmName: old }] }
-  people: [{ at: wave1, by: hanako, approve: true }]
+  responders: [{ at: wave1, by: hanako, approve: true }]
 cases:
   - name: what fired before, what is ignored and what only informs stop no wave
     answers:
@@ -13,7 +13,7 @@ cases:
           - { name: NoisyNeighbour }
           - { name: CPUThrottlingHigh, severity: info }
       target3After2: { metricAlarms: [{ alarmName: old }, { alarmName: TargetTracking-web-AlarmLow }] }
-    more-people: [{ at: wave2, by: hanako, approve: true }]
+    more-responders: [{ at: wave2, by: hanako, approve: true }]
     expect:
       outcome: done
       message: "canary: done, shop: done, cards: done"
@@ -21,18 +21,18 @@ cases:
   - name: an alert that begins during the soak stops the ring before the next wave is asked
     answers:
       target1After1: [{}, {}, { alerts: [{ name: KubeJobFailed, labels: { namespace: cart } }] }]
-    more-people: [{ at: target1After1, by: taro, choose: abort, leave: true, reason: it was the runbook }]
+    more-responders: [{ at: target1After1, by: taro, choose: abort, leave: true, reason: it was the runbook }]
     expect: { outcome: aborted, asked: [wave1], ran: [target1/cordon] }
   - name: a person goes on in spite of an alert, and an alarm after the last wave holds the ring until it is over
     answers:
       target1After1: { alerts: [{ name: DiskFull }] }
       target3After2: [{ compositeAlarms: [{ alarmName: checkout }] }, {}]
-    more-people:
+    more-responders:
       - { at: target1After1, by: taro, choose: skip, reason: another cause }
       - { at: wave2, by: hanako, approve: true }
       - { at: target3After2, by: taro, choose: retry }
     expect: { outcome: done, states: { target1After1: skipped, target3After2: done } }
   - name: a wave whose alerts cannot be read does not begin
     answers: { target1Before: { error: denied } }
-    more-people: [{ at: target1Before, by: taro, choose: abort, reason: no right }]
+    more-responders: [{ at: target1Before, by: taro, choose: abort, reason: no right }]
     expect: { outcome: aborted, ran: [] }

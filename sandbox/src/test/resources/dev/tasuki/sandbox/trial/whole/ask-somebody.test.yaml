@@ -2,6 +2,6 @@ test: ask-somebody
 cases:
   - name: the person that a parameter names answers
     params: { commander: hanako }
-    people:
+    responders:
       - { at: say, by: hanako, answer: { words: Well. } }
     expect: { outcome: done, outputs: { words: Well. } }

@@ -6,7 +6,7 @@ given:
     before: { name: n1, created: now-1h }
     after: { name: n1, unschedulable: true, created: now-1h }
     fleet/others: { items: [ { name: n2, ready: true } ] }
-  people:
+  responders:
     - { at: gone, by: hanako, approve: true }
     - { at: gone, by: jun, approve: true }
 cases:
@@ -14,23 +14,23 @@ cases:
     expect: { outcome: done, ran: [gone], inputs: { gone: { node: n1 } } }
   - name: the guard's own read keeps it from happening
     answers: { fleet/others: { items: [] } }
-    more-people:
+    more-responders:
       - { at: gone, by: hanako, choose: abort }
     expect: { outcome: aborted, ran: [] }
   - name: an old node is told by its age
     answers:
       before: { name: n1, created: now-3d }
-    more-people:
+    more-responders:
       - { at: assert-1, by: hanako, choose: abort, leave: true }
     expect: { outcome: aborted, ran: [gone] }
   - name: a pause keeps the question
-    people:
+    responders:
       - { at: gone, by: hanako, pause: 20m }
       - { at: gone, by: hanako, approve: true }
       - { at: gone, by: jun, approve: true }
     expect: { outcome: done, ran: [gone] }
   - name: a run that is not held is aborted
-    people:
+    responders:
       - { at: gone, by: hanako, choose: abort, reason: Not today. }
     expect: { outcome: aborted, message: Not today., ran: [] }
   - name: an alert of a node starts it there

@@ -7,7 +7,7 @@ given:
     drain: {}
     settled: { items: [ { ready: true } ] }
     looked/pods: { items: [ {} ] }
-  people:
+  responders:
     - { at: pick, by: hanako, answer: { nodes: [n1, n2] }, after: 2m }
     - { at: replace, by: taro, approve: true }
     - { at: looked/ok, by: hanako, answer: { fine: true } }
@@ -23,7 +23,7 @@ cases:
   - name: the second is blocked and everything is taken back
     answers:
       each.1/drain: { blocked: [ { namespace: shop, pod: api } ] }
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { nodes: [n1, n2] }, after: 2m }
       - { at: replace, by: taro, approve: true }
       - { at: each.1/assert-1, by: hanako, choose: abort, reason: blocked }
@@ -34,7 +34,7 @@ cases:
       finally: [unsilence]
   - name: a fleet that cannot spare a node any more holds
     answers: { node-fleet: [ { holds: true }, { holds: true }, { holds: false } ] }
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { nodes: [n1, n2] }, after: 2m }
       - { at: replace, by: taro, approve: true }
       - { at: each.1/drain, by: hanako, choose: abort, reason: too few }
@@ -47,9 +47,9 @@ cases:
     answers:
       each.1/drain: { error: denied }
       each.0/cordon/undo: { error: denied }
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { nodes: [n1, n2] } }
       - { at: replace, by: taro, approve: true }
       - { at: each.1/drain, by: hanako, choose: abort, reason: no }
       - { at: each.0/cordon/undo, by: hanako, choose: abort, leave: true, reason: leave it }
-    expect: { outcome: aborted, undone: [each.1/cordon], debts: [each.0/cordon], finally: [unsilence] }
+    expect: { outcome: aborted, undone: [each.1/cordon], failed-rollbacks: [each.0/cordon], finally: [unsilence] }

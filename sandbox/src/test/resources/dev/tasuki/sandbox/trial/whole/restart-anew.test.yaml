@@ -5,7 +5,7 @@ cases:
       after:
         - { replicas: 2, readyReplicas: 0 }
         - { replicas: 2, readyReplicas: 2 }
-    people:
+    responders:
       - { at: group, by: hanako, approve: true }
       - { at: after, by: hanako, choose: retry }
       - { at: group, by: ichiro, approve: true }
@@ -17,7 +17,7 @@ cases:
     answers:
       after:
         - { replicas: 2, readyReplicas: 1 }
-    people:
+    responders:
       - { at: group, by: hanako, approve: true }
       - { at: after, by: hanako, choose: retry }
       - { at: after, by: hanako, choose: abort }

@@ -2,7 +2,7 @@ test: shared-blocks
 given:
   target: { name: prod-a }
   answers: { health: {}, alerts: {}, freeze: {}, trail: {}, sets: {}, nodes-mostly-ready/nodes: {}, no-production-fire/critical: {} }
-  people: [{ at: tell, by: hanako, approve: true }]
+  responders: [{ at: tell, by: hanako, approve: true }]
 cases:
   - name: nothing has happened
     expect: { outcome: done, ran: [tell/say, tell/page], outputs: { around: [], latest: ["-", "-"], rollouts: [] } }
@@ -35,7 +35,7 @@ cases:
     expect: { outcome: done }
   - name: two ill nodes of four are too many
     answers: { nodes-mostly-ready/nodes: { items: [{}, {}, { ready: true }, { ready: true }] } }
-    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    more-responders: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
     expect: { outcome: aborted, ran: [] }
   - name: our own alert and that of another cluster do not count
     answers:
@@ -43,11 +43,11 @@ cases:
     expect: { outcome: done }
   - name: another critical alert holds the run
     answers: { no-production-fire/critical: { alerts: [{ name: Near }] } }
-    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    more-responders: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
     expect: { outcome: aborted, ran: [] }
   - name: an Alertmanager that cannot be read is no proof of calm
     answers: { no-production-fire/critical: { error: denied } }
-    more-people: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
+    more-responders: [{ at: tell, by: taro, choose: abort, reason: the guard refuses }]
     expect: { outcome: aborted, ran: [] }
   - name: without an Alertmanager in tasuki.yml the run goes on
     answers: { no-production-fire/critical: { error: invalid } }

@@ -2,12 +2,12 @@ test: nested
 given: { target: { name: prod-a }, answers: { deep: { error: not-found } } }
 cases:
   - name: a branch in a branch is held beside two forms
-    people:
+    responders:
       - { at: first, by: hanako, answer: {}, after: 30m }
       - { at: last, by: hanako, answer: {}, after: 2h }
     expect: { outcome: done }
   - name: somebody gives it up a week after all others
-    people:
+    responders:
       - { at: first, by: hanako, answer: {}, after: 30m }
       - { at: last, by: hanako, answer: {}, after: 2h }
       - { at: deep, by: taro, choose: abort, reason: nobody knows it, after: 7d }
