@@ -30,10 +30,10 @@ public final class HandList {
       String action = hand.contract().name();
       if (hand.contract().risk().changes() && !(hand instanceof PreparingHand)) {
         throw new IllegalArgumentException(
-            action + " changes something; make its hand a PreparingHand");
+            action + " changes something; make its handler a PreparingHand");
       }
       if (byAction.put(action, hand) != null) {
-        throw new IllegalArgumentException("two hands do " + action);
+        throw new IllegalArgumentException("two handlers exist for " + action);
       }
     }
   }
@@ -71,7 +71,7 @@ public final class HandList {
     if (contractOnly(action)) {
       return new RunbookException(
           RunbookError.ACTION_WITHOUT_HAND,
-          ("this version of Tasuki has no hand for \"%s\", only its contract; nothing was done: do"
+          ("this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done: do"
                   + " it by hand (docs/reference/actions.md says how), or take a version that has one")
               .formatted(action));
     }
@@ -83,7 +83,7 @@ public final class HandList {
                 .formatted(action))
         : new RunbookException(
             RunbookError.ACTION_UNKNOWN,
-            "this worker has no hand for \"%s\"; start a worker of a newer release"
+            "this worker has no action handler for \"%s\"; start a worker of a newer release"
                 .formatted(action));
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.activity;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Mode;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import java.util.function.Supplier;
  * it.
  *
  * <p>Each has the facts that an approval rests on, as they are now, and its effects as lines for
- * people.
+ * approvers. An effect is a {@link Text}, as in every shipped action, or a {@code String}, which is
+ * shown as it is in every language.
  */
 public final class Prepared<O> {
 
@@ -43,9 +45,18 @@ public final class Prepared<O> {
   }
 
   private static <O> Prepared<O> of(
-      Map<String, ?> facts, Supplier<List<String>> effects, Supplier<Rest<O>> sending) {
+      Map<String, ?> facts, Supplier<? extends List<?>> effects, Supplier<Rest<O>> sending) {
     return new Prepared<>(
-        facts, facts, fidelity -> new Look(new TreeMap<>(facts), effects.get(), fidelity), sending);
+        facts,
+        facts,
+        fidelity -> Look.of(new TreeMap<>(facts), texts(effects.get()), fidelity),
+        sending);
+  }
+
+  private static List<Text> texts(List<?> effects) {
+    return effects.stream()
+        .map(effect -> effect instanceof Text text ? text : Text.literal(effect.toString()))
+        .toList();
   }
 
   /**
@@ -53,8 +64,7 @@ public final class Prepared<O> {
    *
    * @param sending sends it, and tells what came of it
    */
-  public static <O> Prepared<O> change(
-      Map<String, ?> facts, List<String> effects, Supplier<O> sending) {
+  public static <O> Prepared<O> change(Map<String, ?> facts, List<?> effects, Supplier<O> sending) {
     return awaited(facts, effects, sending, output -> new Hand.Outcome<>(output, true));
   }
 
@@ -65,7 +75,7 @@ public final class Prepared<O> {
    *     and its undo's to take back
    */
   public static <O> Prepared<O> nothing(
-      Map<String, ?> facts, List<String> effects, O output, boolean ours) {
+      Map<String, ?> facts, List<?> effects, O output, boolean ours) {
     return inSteps(facts, () -> effects, () -> new Hand.Outcome<>(output, ours));
   }
 
@@ -76,7 +86,7 @@ public final class Prepared<O> {
    */
   public static <S, O> Prepared<O> awaited(
       Map<String, ?> facts,
-      List<String> effects,
+      List<?> effects,
       Supplier<S> sending,
       Function<S, Hand.Outcome<O>> waiting) {
     return of(
@@ -95,7 +105,7 @@ public final class Prepared<O> {
    * @param steps run once; they handle conflicts themselves
    */
   public static <O> Prepared<O> inSteps(
-      Map<String, ?> facts, Supplier<List<String>> effects, Supplier<Hand.Outcome<O>> steps) {
+      Map<String, ?> facts, Supplier<? extends List<?>> effects, Supplier<Hand.Outcome<O>> steps) {
     return of(facts, effects, () -> steps::get);
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.Look;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -16,6 +17,6 @@ public non-sealed interface ReadingHand<I extends Record, O> extends Hand<I, O> 
 
   @Override
   default Look look(I input, Attempt attempt) {
-    return new Look(new TreeMap<>(), List.of("reads; changes nothing"), contract().dryRun());
+    return Look.of(new TreeMap<>(), List.of(Text.of("reads")), contract().dryRun());
   }
 }

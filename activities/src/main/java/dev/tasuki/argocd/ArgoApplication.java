@@ -8,6 +8,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;
@@ -85,18 +86,18 @@ record ArgoApplication(GenericKubernetesResource object) {
   }
 
   /** Such as {@code https://git.example.com/shop.git deploy at main}. */
-  static String shown(List<SortedMap<String, Object>> sources) {
-    return String.join(
+  static Text shown(List<SortedMap<String, Object>> sources) {
+    return Text.join(
         ", ",
         sources.stream()
             .map(
                 source -> {
                   String path = Tree.text(source, "path");
-                  return "%s %s at %s"
-                      .formatted(
-                          Tree.text(source, "repoURL"),
-                          path.isEmpty() ? Tree.text(source, "chart") : path,
-                          Tree.text(source, "targetRevision"));
+                  return Text.of(
+                      "fact.source",
+                      Tree.text(source, "repoURL"),
+                      path.isEmpty() ? Tree.text(source, "chart") : path,
+                      Tree.text(source, "targetRevision"));
                 })
             .toList());
   }
@@ -159,19 +160,17 @@ record ArgoApplication(GenericKubernetesResource object) {
   }
 
   /** Who asked for the latest operation, and when it began; empty if there never was one. */
-  String operation() {
+  Text operation() {
     Map<String, Object> latest = waits() ? asked().orElseThrow() : Tree.map(state(), "operation");
     if (latest.isEmpty()) {
-      return "";
+      return Text.EMPTY;
     }
-    String user =
-        Tree.yes(latest, "initiatedBy", "automated")
-            ? "automated sync"
-            : Tree.text(latest, "initiatedBy", "username");
-    return "%s, %s"
-        .formatted(
-            user.isEmpty() ? "somebody" : user,
-            waits() ? "not taken up yet" : Tree.text(state(), "startedAt"));
+    String name = Tree.text(latest, "initiatedBy", "username");
+    Text user = name.isEmpty() ? Text.of("fact.operation.somebody") : Text.literal(name);
+    return Text.of(
+        "fact.operation",
+        Tree.yes(latest, "initiatedBy", "automated") ? Text.of("fact.operation.automated") : user,
+        waits() ? Text.of("fact.operation.waits") : Tree.text(state(), "startedAt"));
   }
 
   private static Optional<SortedMap<String, Object>> nonEmpty(SortedMap<String, Object> map) {

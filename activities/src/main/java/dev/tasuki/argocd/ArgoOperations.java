@@ -12,6 +12,7 @@ import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.message.ShortList;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class ArgoOperations {
   Prepared<OperationEnd> prepare(
       ArgoApplication read,
       Map<String, Object> facts,
-      List<String> effects,
+      List<Text> effects,
       Supplier<SortedMap<String, Object>> operation,
       boolean dryRun) {
     Function<ArgoApplication, Hand.Outcome<OperationEnd>> waiting =
@@ -76,9 +77,9 @@ final class ArgoOperations {
       return Prepared.awaited(facts, effects, () -> read, waiting)
           .afterLoss(Resumed.approved(attempt.call()));
     }
-    List<String> lines = new ArrayList<>(effects);
+    List<Text> lines = new ArrayList<>(effects);
     if (!read.ended()) {
-      lines.add("refused as long as another operation is under way: " + read.operation());
+      lines.add(Text.of("argocd.busy", read.operation()));
     }
     return Prepared.awaited(facts, lines, () -> ask(read, operation.get()), waiting);
   }

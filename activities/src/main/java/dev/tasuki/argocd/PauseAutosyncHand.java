@@ -10,6 +10,7 @@ import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -29,17 +30,13 @@ public record PauseAutosyncHand(KubernetesClients clients) implements ObjectHand
       boolean ours = read.hasAutomatedSync() && read.pausedBy().equals(mark);
       return Prepared.nothing(
           identity(read),
-          List.of("%s does not sync by itself; it is left as it is".formatted(input.application())),
+          List.of(Text.of("argocd.manual", input.application())),
           new Output(ours, revision(read)),
           ours);
     }
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "Argo CD no longer brings %s back to what Git says; it is at %s"
-            .formatted(input.application(), revision(read)));
-    read.owner()
-        .ifPresent(
-            owner -> effects.add(owner + " made the Application and may switch it on again"));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("argocd.pause", input.application(), revision(read)));
+    read.owner().ifPresent(owner -> effects.add(Text.of("argocd.owner", owner)));
     return Prepared.change(
             identity(read),
             effects,

@@ -9,6 +9,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
+import dev.tasuki.message.Text;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,13 @@ public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHan
         ArgoApplication.place(clients, attempt, input.namespace(), input.application());
     Optional<ArgoApplication> read =
         place.findToChange(contract().name()).map(ArgoApplication::new);
-    String because = reasonToLeave(read, attempt);
+    Text because = reasonToLeave(read, attempt);
     if (read.isEmpty() || !because.isEmpty()) {
-      String effect = "%s is left as it is: %s".formatted(input.application(), because);
-      return Prepared.nothing(facts(read), List.of(effect), new Output(false, because), false);
+      Text effect = Text.of("argocd.left", input.application(), because);
+      return Prepared.nothing(
+          facts(read), List.of(effect), new Output(false, because.english()), false);
     }
-    String effect =
-        "Argo CD brings %s back to what Git says, at once".formatted(input.application());
+    Text effect = Text.of("argocd.resume", input.application());
     return Prepared.change(
             facts(read),
             List.of(effect),
@@ -60,20 +61,20 @@ public record ResumeAutosyncHand(KubernetesClients clients) implements ObjectHan
   }
 
   /** Why there is nothing of this run to take back; empty if there is. */
-  private static String reasonToLeave(Optional<ArgoApplication> read, Attempt attempt) {
+  private static Text reasonToLeave(Optional<ArgoApplication> read, Attempt attempt) {
     if (read.isEmpty()) {
-      return "the Application is gone";
+      return Text.of("argocd.gone");
     }
     if (read.get().syncsByItself()) {
-      return "the Application syncs by itself";
+      return Text.of("argocd.syncing");
     }
     if (!read.get().hasAutomatedSync()) {
-      return "the Application has no automated sync any more";
+      return Text.of("argocd.unautomated");
     }
     String owner = read.get().pausedBy();
     if (owner.equals(RunMark.of(attempt.call().run()))) {
-      return "";
+      return Text.EMPTY;
     }
-    return owner.isEmpty() ? "it was not a run that paused it" : "it was paused by " + owner;
+    return owner.isEmpty() ? Text.of("paused.not-by-run") : Text.of("paused.by", owner);
   }
 }

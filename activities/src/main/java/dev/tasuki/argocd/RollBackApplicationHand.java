@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.InstantSource;
@@ -30,18 +31,18 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
             clients, attempt, clock, input.namespace(), input.application(), input.within());
     ArgoApplication application = operations.read(contract().name());
     Map<String, Object> before = before(input, application, attempt);
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
-        "Argo CD brings %s back to revision %s of %s"
-            .formatted(
-                input.application(),
-                ArgoApplication.revisions(before, ", "),
-                ArgoApplication.shown(ArgoApplication.sources(before))));
+        Text.of(
+            "argocd.back",
+            input.application(),
+            ArgoApplication.revisions(before, ", "),
+            ArgoApplication.shown(ArgoApplication.sources(before))));
     if (input.prune()) {
-      effects.add("deletes what that revision does not have; only Argo CD sees then what that is");
+      effects.add(Text.of("argocd.deletes"));
     }
     if (application.syncsByItself()) {
-      effects.add("refused as long as it syncs by itself");
+      effects.add(Text.of("argocd.auto"));
     }
     return operations.prepare(
         application,
@@ -91,7 +92,8 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(SyncApplication.UID, application.uid());
     facts.put(RollBackApplication.REVISION, ArgoApplication.revisions(before, ", "));
-    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(ArgoApplication.sources(before)));
+    facts.put(
+        SyncApplication.SOURCE, ArgoApplication.shown(ArgoApplication.sources(before)).english());
     return facts;
   }
 

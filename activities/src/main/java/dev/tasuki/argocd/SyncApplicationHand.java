@@ -6,10 +6,11 @@ import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication.Input;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
-import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.InstantSource;
@@ -30,24 +31,20 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
         new ArgoOperations(
             clients, attempt, clock, input.namespace(), input.application(), input.within());
     ArgoApplication application = operations.read(contract().name());
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "%s %s from %s%s"
-            .formatted(
-                input.dryRun() ? "Argo CD tries to sync" : "Argo CD syncs",
-                input.application(),
-                ArgoApplication.shown(application.sources()),
-                to(input)));
+    List<Text> effects = new ArrayList<>();
+    effects.add(effect(input, ArgoApplication.shown(application.sources())));
     List<String> pruned = pruned(input, application);
     if (input.prune()) {
       effects.add(
           pruned.isEmpty()
-              ? "as Argo CD sees it now, nothing is deleted"
-              : "deletes %d object(s): %s"
-                  .formatted(pruned.size(), String.join(", ", ShortList.of(pruned, SHOWN))));
+              ? Text.of("argocd.keep")
+              : Text.of(
+                  "argocd.prune",
+                  pruned.size(),
+                  Text.join(", ", Effects.first(SHOWN, Effects.data(pruned)))));
     }
     if (input.force()) {
-      effects.add("what cannot be changed in place is deleted and made anew");
+      effects.add(Text.of("argocd.anew"));
     }
     return operations.prepare(
         application,
@@ -67,17 +64,19 @@ public record SyncApplicationHand(KubernetesClients clients, InstantSource clock
     return operation;
   }
 
-  private static String to(Input input) {
-    if (!input.revisions().isEmpty()) {
-      return " to " + String.join(", ", input.revisions());
-    }
-    return input.revision().isEmpty() ? "" : " to " + input.revision();
+  private static Text effect(Input input, Text sources) {
+    String to =
+        input.revisions().isEmpty() ? input.revision() : String.join(", ", input.revisions());
+    return to.isEmpty()
+        ? Text.of(input.dryRun() ? "argocd.try" : "argocd.sync", input.application(), sources)
+        : Text.of(
+            input.dryRun() ? "argocd.try.to" : "argocd.sync.to", input.application(), sources, to);
   }
 
   private static SortedMap<String, Object> facts(Input input, ArgoApplication application) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(SyncApplication.UID, application.uid());
-    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(application.sources()));
+    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(application.sources()).english());
     facts.put(SyncApplication.PRUNED, pruned(input, application));
     return facts;
   }

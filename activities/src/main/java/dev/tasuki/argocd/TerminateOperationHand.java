@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.argocd.TerminateOperation.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
@@ -28,7 +29,7 @@ public record TerminateOperationHand(KubernetesClients clients)
     if (read.waits()) {
       return Prepared.change(
           facts(read),
-          List.of("refused as long as Argo CD has not taken it up: " + read.operation()),
+          List.of(Text.of("argocd.taken", read.operation())),
           () -> {
             throw new RunbookException(
                 RunbookError.TARGET_CONFLICT,
@@ -40,24 +41,21 @@ public record TerminateOperationHand(KubernetesClients clients)
     if (read.ended() || read.phase().equals(ArgoApplication.TERMINATING)) {
       return Prepared.nothing(
           facts(read),
-          List.of(
-              "no operation is under way on %s that could be broken off"
-                  .formatted(input.application())),
-          new Output(false, read.phase(), read.operation()),
+          List.of(Text.of("argocd.idle", input.application())),
+          new Output(false, read.phase(), read.operation().english()),
           false);
     }
     return Prepared.change(
         facts(read),
-        List.of(
-            "breaks off the operation of %s on %s; what was synced so far stays"
-                .formatted(read.operation(), input.application())),
+        List.of(Text.of("argocd.break", read.operation(), input.application())),
         () -> {
           ArgoApplication now = new ArgoApplication(place.merge(read.object(), TERMINATE, ""));
-          return new Output(true, now.phase(), now.operation());
+          return new Output(true, now.phase(), now.operation().english());
         });
   }
 
   private static Map<String, Object> facts(ArgoApplication read) {
-    return Map.of(SyncApplication.UID, read.uid(), TerminateOperation.OPERATION, read.operation());
+    return Map.of(
+        SyncApplication.UID, read.uid(), TerminateOperation.OPERATION, read.operation().english());
   }
 }

@@ -16,6 +16,7 @@ import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.node.Nodes;
 import dev.tasuki.kubernetes.view.NodeFields;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Node;
@@ -45,20 +46,17 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
     if (member.leaving()) {
       return Prepared.nothing(
           facts(node, member),
-          List.of(
-              "instance %s of group %s is being terminated already"
-                  .formatted(member.instanceId(), member.group())),
+          List.of(Text.of("instance.gone", member.instanceId(), member.group())),
           new Output(false, member.instanceId(), member.group(), ""),
           false);
     }
     return Prepared.change(
             facts(node, member),
             List.of(
-                "terminates instance %s of group %s, which %s"
-                    .formatted(
-                        member.instanceId(),
-                        member.group(),
-                        input.decrement() ? "then wants one less" : "starts another one")),
+                Text.of(
+                    input.decrement() ? "instance.less" : "instance.another",
+                    member.instanceId(),
+                    member.group())),
             () -> terminate(input, member, attempt))
         .rehearsedBy(() -> aws.rehearse(attempt, termination(input, member)));
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.certificate;
 
 import dev.tasuki.certificate.AlternativeName.Kind;
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -53,8 +54,7 @@ final class AlternativeNames {
   private static String address(GeneralName name) throws IOException {
     byte[] bytes = ASN1OctetString.getInstance(name.getName()).getOctets();
     if (bytes.length != 4 && bytes.length != 16) {
-      throw new IllegibleException(
-          "it asks for an IP address of %d bytes, not 4 or 16".formatted(bytes.length));
+      throw new IllegibleException(Text.of("fact.csr.address", bytes.length));
     }
     return InetAddress.getByAddress(bytes).getHostAddress();
   }

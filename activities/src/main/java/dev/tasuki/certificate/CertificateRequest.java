@@ -1,5 +1,6 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public sealed interface CertificateRequest {
       return new Illegible(e.why());
     } catch (IOException | RuntimeException e) {
       // Bouncy Castle answers bytes that it does not expect by exceptions of many kinds.
-      return new Illegible("it is no PKCS #10 request");
+      return new Illegible(Text.of("fact.csr.not-pkcs10"));
     }
   }
 
@@ -57,5 +58,5 @@ public sealed interface CertificateRequest {
    *
    * @param why in words that are none of the request's own
    */
-  record Illegible(String why) implements CertificateRequest {}
+  record Illegible(Text why) implements CertificateRequest {}
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +43,6 @@ final class DistinguishedName {
     if (value instanceof ASN1String text && !(value instanceof ASN1UniversalString)) {
       return text.getString();
     }
-    throw new IllegibleException("a name in its subject is no text");
+    throw new IllegibleException(Text.of("fact.csr.subject-not-text"));
   }
 }

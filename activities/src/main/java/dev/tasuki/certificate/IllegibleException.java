@@ -1,19 +1,20 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.io.IOException;
 
 /** Says in words of our own why a request cannot be read. */
 final class IllegibleException extends IOException {
   private static final long serialVersionUID = 1;
 
-  private final String why;
+  private final transient Text why;
 
-  IllegibleException(String why) {
-    super(why);
+  IllegibleException(Text why) {
+    super(why.english());
     this.why = why;
   }
 
-  String why() {
+  Text why() {
     return why;
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -24,19 +25,18 @@ final class PemRequest {
 
   static byte[] bytes(String base64) throws IllegibleException {
     if (base64.length() > MOST) {
-      throw new IllegibleException("it is larger than 1 MiB");
+      throw new IllegibleException(Text.of("fact.csr.too-large"));
     }
     String pem =
-        new String(decoded(base64, "it is not written in base64"), StandardCharsets.ISO_8859_1);
+        new String(decoded(base64, Text.of("fact.csr.not-base64")), StandardCharsets.ISO_8859_1);
     Matcher one = ONE.matcher(pem);
     if (!one.matches()) {
-      throw new IllegibleException("it is not one PEM block CERTIFICATE REQUEST and nothing else");
+      throw new IllegibleException(Text.of("fact.csr.not-pem"));
     }
-    return decoded(
-        BLANK.matcher(one.group(1)).replaceAll(""), "its PEM block is not written in base64");
+    return decoded(BLANK.matcher(one.group(1)).replaceAll(""), Text.of("fact.csr.pem-not-base64"));
   }
 
-  private static byte[] decoded(String base64, String otherwise) throws IllegibleException {
+  private static byte[] decoded(String base64, Text otherwise) throws IllegibleException {
     try {
       return Base64.getDecoder().decode(base64);
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ final class RequestedExtensions {
       return Optional.empty();
     }
     if (asking.size() > 1 || asking.getFirst().getAttrValues().size() != 1) {
-      throw new IllegibleException("it asks for extensions more than once");
+      throw new IllegibleException(Text.of("fact.csr.extensions-twice"));
     }
     return Optional.of(Extensions.getInstance(asking.getFirst().getAttributeValues()[0]));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.certificate;
 
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.util.Arrays;
 import org.bouncycastle.asn1.ASN1Encoding;
@@ -21,7 +22,7 @@ final class StrictDer {
 
   static void check(ASN1Object parsed, byte[] bytes) throws IOException {
     if (!Arrays.equals(parsed.getEncoded(ASN1Encoding.DER), bytes)) {
-      throw new IllegibleException("it is not encoded as DER has to be");
+      throw new IllegibleException(Text.of("fact.csr.not-der"));
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -43,13 +44,12 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
     Instant until = clock.instant().plus(input.within());
     OneObject place = place(input, attempt);
     GenericKubernetesResource read = place.getToChange(contract().name());
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
         isIssuing(read)
-            ? "waits: cert-manager issues it already"
-            : "cert-manager issues %s anew into Secret %s/%s"
-                .formatted(issues(read), input.namespace(), secret(read)));
-    effects.add("what mounts the Secret has it after some minutes, or when it restarts");
+            ? Text.of("certificate.waits")
+            : Text.of("certificate.issues", issues(read), input.namespace() + "/" + secret(read)));
+    effects.add(Text.of("certificate.mounts"));
     return Prepared.awaited(
         facts(read),
         effects,
@@ -176,7 +176,7 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
     return facts;
   }
 
-  private static String issues(GenericKubernetesResource read) {
+  private static Text issues(GenericKubernetesResource read) {
     SortedMap<String, Object> spec = Tree.map(read, "spec");
     List<String> names = new ArrayList<>();
     if (!Tree.text(spec, "commonName").isEmpty()) {
@@ -185,11 +185,11 @@ public record RenewCertificateHand(KubernetesClients clients, InstantSource cloc
     for (String field : List.of("dnsNames", "ipAddresses", "uris", "emailAddresses")) {
       names.addAll(Tree.texts(spec, field));
     }
-    return "%s by %s %s"
-        .formatted(
-            AnswerLimits.some(names.stream().map(AnswerLimits::text).toList()),
-            Tree.text(spec, "issuerRef", "kind"),
-            Tree.text(spec, "issuerRef", "name"));
+    return Text.of(
+        "fact.certificate",
+        AnswerLimits.some(names.stream().map(AnswerLimits::text).toList()),
+        Tree.text(spec, "issuerRef", "kind"),
+        Tree.text(spec, "issuerRef", "name"));
   }
 
   private static String secret(GenericKubernetesResource read) {

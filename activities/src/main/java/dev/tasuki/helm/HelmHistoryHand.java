@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.helm.HelmHistory.Revision;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.kubernetes.container.ToolJob;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public record HelmHistoryHand(ToolJob tool) implements PreparingHand<Input, Outp
     return tool.prepare(
         new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
         args(input),
-        "helm reads the history of %s in %s".formatted(input.release(), input.releaseNamespace()),
+        Text.of("helm.history", input.release(), input.releaseNamespace()),
         attempt,
         HelmHistoryHand::output);
   }

@@ -6,6 +6,7 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.helm.HelmRollback.Input;
 import dev.tasuki.catalogue.helm.HelmRollback.Output;
 import dev.tasuki.kubernetes.container.ToolJob;
+import dev.tasuki.message.Text;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,8 +20,7 @@ public record HelmRollbackHand(ToolJob tool) implements PreparingHand<Input, Out
     return tool.prepare(
         new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
         args(input),
-        "helm rolls %s in %s back to revision %d, and waits until it is there"
-            .formatted(input.release(), input.releaseNamespace(), input.revision()),
+        Text.of("helm.back", input.release(), input.releaseNamespace(), input.revision()),
         attempt,
         ended -> new Output(ended.succeeded(), ended.reason(), ended.log().text(), ended.job()));
   }

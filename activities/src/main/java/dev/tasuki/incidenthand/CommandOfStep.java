@@ -5,6 +5,7 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.attempt.IncidentAccess;
 import dev.tasuki.catalogue.incident.UpdateIncident;
 import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +17,7 @@ final class CommandOfStep {
       IncidentAccess incidents, String id, IncidentCommand command, Attempt attempt) {
     return Prepared.change(
         Map.of(),
-        List.of("gives the incident %s a command".formatted(id)),
+        List.of(Text.of("incident.orders", id)),
         () -> {
           attempt.fence();
           var _ = incidents.order(attempt.call().run(), id, command, attempt.call().token());

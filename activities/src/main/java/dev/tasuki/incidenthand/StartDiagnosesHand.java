@@ -6,6 +6,7 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.IncidentAccess;
 import dev.tasuki.catalogue.incident.StartDiagnoses.Input;
 import dev.tasuki.catalogue.incident.UpdateIncident.Output;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +16,7 @@ public record StartDiagnosesHand(IncidentAccess incidents) implements PreparingH
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     return Prepared.change(
         Map.of(),
-        List.of("has runbooks diagnose for the incident %s".formatted(input.id())),
+        List.of(Text.of("diagnoses.effect", input.id())),
         () -> {
           attempt.fence();
           incidents.diagnose(

@@ -48,7 +48,7 @@ public record AccessReviewHand(KubernetesClients clients) implements ReadingHand
     if (!matcher.matches()) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
-          "\"%s\" is no question; write it as \"patch deployments.apps shop\" or \"create pods/eviction\""
+          "\"%s\" is not an access check; write it as \"patch deployments.apps shop\" or \"create pods/eviction\""
               .formatted(FlatFields.text(ask, 100)));
     }
     return matcher;

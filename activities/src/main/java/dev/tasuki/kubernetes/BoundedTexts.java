@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes;
 
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,37 +20,36 @@ record BoundedTexts(List<String> items) {
   }
 
   /** In one text of about {@code most} characters. */
-  String text(int most) {
-    if (items.isEmpty()) {
-      return "none";
-    }
-    String all = joined(items);
-    if (all.length() <= SHORT) {
-      return all;
+  Text text(int most) {
+    if (joined(items).length() <= SHORT) {
+      return all();
     }
     List<String> some = packed(most).getFirst();
-    return "%d in all: %s%s".formatted(items.size(), joined(some), more(some.size()));
+    return Text.of("fact.list", items.size(), last(some, some.size()));
   }
 
   /** In at most {@code most} lines. */
-  List<String> lines(String head, int most) {
-    List<List<String>> packed = packed(LINE - head.length());
+  List<Text> lines(Text head, int most) {
+    List<List<String>> packed = packed(LINE - head.english().length() - 1);
     if (packed.size() <= 1) {
-      return List.of(head + " " + (items.isEmpty() ? "none" : joined(items)));
+      return List.of(Text.of("list.named", head, all()));
     }
-    List<String> lines = new ArrayList<>();
-    int shown = 0;
-    for (List<String> line : packed.subList(0, Math.min(most, packed.size()))) {
-      lines.add(joined(line));
-      shown += line.size();
-    }
-    lines.set(0, "%s (%d in all) %s".formatted(head, items.size(), lines.getFirst()));
-    lines.set(lines.size() - 1, lines.getLast() + more(shown));
+    List<List<String>> shown = packed.subList(0, Math.min(most, packed.size()));
+    List<Text> lines = new ArrayList<>();
+    shown.forEach(line -> lines.add(Text.literal(joined(line))));
+    lines.set(lines.size() - 1, last(shown.getLast(), shown.stream().mapToInt(List::size).sum()));
+    lines.set(0, Text.of("list.counted", head, items.size(), lines.getFirst()));
     return lines;
   }
 
-  private String more(int shown) {
-    return shown == items.size() ? "" : ", and %d more".formatted(items.size() - shown);
+  private Text all() {
+    return items.isEmpty() ? Text.of("fact.none") : Text.literal(joined(items));
+  }
+
+  private Text last(List<String> line, int shown) {
+    return shown == items.size()
+        ? Text.literal(joined(line))
+        : Text.of("fact.list.more", joined(line), items.size() - shown);
   }
 
   private List<List<String>> packed(int width) {

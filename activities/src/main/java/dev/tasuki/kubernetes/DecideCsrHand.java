@@ -13,6 +13,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -45,15 +46,14 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
       boolean ours = Tree.text(decided.get(), "message").equals(mark(attempt));
       return Prepared.nothing(
           facts(read),
-          certificate.effects("changes nothing: it is decided so already", asks(read)),
+          certificate.effects(Text.of("nothing", Text.of("csr.decided")), asks(read)),
           output(ours, read, read),
           ours);
     }
-    String effect =
+    Text effect =
         type(input).equals(APPROVED)
-            ? "%s gets a certificate signed by %s, valid until its own end"
-                .formatted(input.requester(), input.signer())
-            : "%s gets no certificate by this request".formatted(input.requester());
+            ? Text.of("csr.gets", input.requester(), input.signer())
+            : Text.of("csr.refused", input.requester());
     Map<String, Object> patch = patch(input, read, attempt);
     return Prepared.change(
             facts(read),
@@ -168,7 +168,7 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
   private static SortedMap<String, Object> facts(GenericKubernetesResource read) {
     SortedMap<String, Object> facts = new TreeMap<>();
     facts.put(DecideCsr.UID, read.getMetadata().getUid());
-    facts.put(DecideCsr.ASKS, asks(read));
+    facts.put(DecideCsr.ASKS, asks(read).english());
     facts.putAll(certificate(read).facts());
     return facts;
   }
@@ -177,18 +177,20 @@ public record DecideCsrHand(KubernetesClients clients, InstantSource clock)
     return new RequestedCertificate(CertificateRequest.read(Tree.text(spec(read), "request")));
   }
 
-  private static String asks(GenericKubernetesResource read) {
-    return "%s of groups %s asks %s for %s%s; the request is %s"
-        .formatted(
-            AnswerLimits.ascii(Tree.text(spec(read), "username")),
-            listed(read, "groups"),
-            AnswerLimits.ascii(Tree.text(spec(read), "signerName")),
-            listed(read, "usages"),
-            Tree.at(spec(read), "expirationSeconds").map(", valid for %s s"::formatted).orElse(""),
-            Json.digestOfText(Tree.text(spec(read), "request")));
+  private static Text asks(GenericKubernetesResource read) {
+    Text usages = listed(read, "usages");
+    return Text.of(
+        "fact.csr",
+        AnswerLimits.ascii(Tree.text(spec(read), "username")),
+        listed(read, "groups"),
+        AnswerLimits.ascii(Tree.text(spec(read), "signerName")),
+        Tree.at(spec(read), "expirationSeconds")
+            .map(seconds -> Text.of("fact.csr.valid", usages, seconds))
+            .orElse(usages),
+        Json.digestOfText(Tree.text(spec(read), "request")));
   }
 
-  private static String listed(GenericKubernetesResource read, String field) {
+  private static Text listed(GenericKubernetesResource read, String field) {
     return new BoundedTexts(
             Tree.texts(spec(read), field).stream().map(AnswerLimits::quoted).toList())
         .text(LIST);

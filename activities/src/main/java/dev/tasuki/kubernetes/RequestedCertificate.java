@@ -6,6 +6,7 @@ import dev.tasuki.certificate.CertificateRequest;
 import dev.tasuki.certificate.CertificateRequest.Illegible;
 import dev.tasuki.certificate.CertificateRequest.Legible;
 import dev.tasuki.kubernetes.view.AnswerLimits;
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,11 @@ final class RequestedCertificate {
     Map<String, Object> facts = new TreeMap<>();
     switch (request) {
       case Legible asked -> {
-        facts.put(DecideCsr.SUBJECT, subject(asked).text(FACT));
-        facts.put(DecideCsr.ALTERNATIVE_NAMES, names(asked).text(FACT));
-        facts.put(DecideCsr.KEY, key(asked));
+        facts.put(DecideCsr.SUBJECT, subject(asked).text(FACT).english());
+        facts.put(DecideCsr.ALTERNATIVE_NAMES, names(asked).text(FACT).english());
+        facts.put(DecideCsr.KEY, key(asked).english());
         facts.put(DecideCsr.CERTIFICATE_AUTHORITY, asked.authority() ? "yes" : "no");
-        facts.put(DecideCsr.EXTENSIONS, new BoundedTexts(asked.others()).text(FACT));
+        facts.put(DecideCsr.EXTENSIONS, new BoundedTexts(asked.others()).text(FACT).english());
       }
       case Illegible asked -> {
         for (String fact :
@@ -47,7 +48,7 @@ final class RequestedCertificate {
                 DecideCsr.KEY,
                 DecideCsr.CERTIFICATE_AUTHORITY,
                 DecideCsr.EXTENSIONS)) {
-          facts.put(fact, illegible(asked));
+          facts.put(fact, illegible(asked).english());
         }
       }
     }
@@ -55,25 +56,25 @@ final class RequestedCertificate {
   }
 
   /** Between what is done and the rest of the names, so that Slack, too, shows all that matters. */
-  List<String> effects(String effect, String asks) {
-    List<String> lines = new ArrayList<>(List.of(effect));
+  List<Text> effects(Text effect, Text asks) {
+    List<Text> lines = new ArrayList<>(List.of(effect));
     switch (request) {
       case Legible asked -> {
-        List<String> names = names(asked).lines("other names:", FIRST_NAMES + OTHER_NAMES);
+        List<Text> names = names(asked).lines(Text.of("csr.head.names"), FIRST_NAMES + OTHER_NAMES);
         int first = Math.min(FIRST_NAMES, names.size());
-        lines.addAll(subject(asked).lines("subject:", 2));
+        lines.addAll(subject(asked).lines(Text.of("csr.head.subject"), 2));
         lines.addAll(names.subList(0, first));
         lines.add(
-            "key: %s; %s; further extensions: %s"
-                .formatted(
-                    key(asked),
-                    asked.authority() ? "asks to be a CA" : "no CA",
-                    new BoundedTexts(asked.others()).text(FACT)));
+            Text.of(
+                "csr.key",
+                key(asked),
+                asked.authority() ? Text.of("csr.ca") : Text.of("no-ca"),
+                new BoundedTexts(asked.others()).text(FACT)));
         lines.add(asks);
         lines.addAll(names.subList(first, names.size()));
       }
       case Illegible asked -> {
-        lines.add("what it asks for " + illegible(asked));
+        lines.add(Text.of("csr.illegible", illegible(asked)));
         lines.add(asks);
       }
     }
@@ -135,11 +136,11 @@ final class RequestedCertificate {
     return name.kind().word() + " " + AnswerLimits.quoted(name.value());
   }
 
-  private static String key(Legible asked) {
-    return asked.proven() ? asked.key() : asked.key() + ", not proven to be the requester's";
+  private static Text key(Legible asked) {
+    return asked.proven() ? Text.literal(asked.key()) : Text.of("fact.csr.unproven", asked.key());
   }
 
-  private static String illegible(Illegible asked) {
-    return "cannot be read: " + asked.why();
+  private static Text illegible(Illegible asked) {
+    return Text.of("fact.csr.illegible", asked.why());
   }
 }

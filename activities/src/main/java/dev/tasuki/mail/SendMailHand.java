@@ -12,6 +12,7 @@ import dev.tasuki.configuration.NamedSystem;
 import dev.tasuki.configuration.SystemKind;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.AwsSystem;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.SystemClient;
@@ -59,7 +60,7 @@ public record SendMailHand(Systems systems, AwsCalls aws, Addressees people)
         PlainMail.of(client.system().required("from"), recipients, input, attempt.call());
     return Prepared.change(
         Map.of(SendMail.RECIPIENTS, recipients),
-        List.of("sends a mail to " + ShortText.of(String.join(", ", recipients), 1_000)),
+        List.of(Text.of("mail.sends", ShortText.of(String.join(", ", recipients), 1_000))),
         () -> new Output(client.inTurn(() -> send(client, mail, attempt)), without));
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.mesh.CheckMesh.Output;
 import dev.tasuki.kubernetes.container.ToolJob;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ public record CheckMeshHand(ToolJob tool) implements PreparingHand<Input, Output
     return tool.prepare(
         new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
         args(input),
-        "%s looks at namespace %s".formatted(input.mesh(), input.meshed()),
+        Text.of("mesh.checks", input.mesh(), input.meshed()),
         attempt,
         ended -> output(input, ended));
   }

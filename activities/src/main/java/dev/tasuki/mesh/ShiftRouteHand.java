@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.mesh.RouteKind.Backend;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -38,19 +39,21 @@ public record ShiftRouteHand(KubernetesClients clients) implements ObjectHand<In
             ShiftRoute.UID, read.getMetadata().getUid(),
             ShiftRoute.DESTINATIONS,
                 String.join(", ", backends.stream().map(ShiftRouteHand::shown).toList()));
-    List<String> effects =
+    List<Text> effects =
         IntStream.range(0, wanted.size())
             .filter(i -> wanted.get(i) != backends.get(i).weight())
             .mapToObj(
                 i ->
-                    "%s: %d → %d"
-                        .formatted(shown(backends.get(i)), backends.get(i).weight(), wanted.get(i)))
+                    Text.literal(
+                        "%s: %d → %d"
+                            .formatted(
+                                shown(backends.get(i)), backends.get(i).weight(), wanted.get(i))))
             .toList();
     if (effects.isEmpty()) {
       // A lost attempt may have moved them, and then an undo has to put them back.
       boolean moved = !wanted.equals(input.weights());
       return Prepared.nothing(
-          facts, List.of("the route has these weights already"), new Output(moved, wanted), moved);
+          facts, List.of(Text.of("route.unchanged")), new Output(moved, wanted), moved);
     }
     Map<String, Object> patch = kind.patch(read, wanted);
     return Prepared.change(

@@ -6,6 +6,7 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.alert.Silence.Input;
 import dev.tasuki.catalogue.alert.Silence.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.StepMarks;
 import dev.tasuki.outbound.SystemAnswer;
@@ -31,19 +32,16 @@ public record SilenceHand(MonitoringApis apis) implements PreparingHand<Input, O
         Map.of("system", api.client().identity(), "matchers", MetricLabels.bounded(matchers));
     if (matchers.isEmpty()) {
       return Prepared.nothing(
-          facts,
-          List.of("silences nothing: Alertmanager does not list the run's alert"),
-          new Output(false, "", Instant.EPOCH),
-          false);
+          facts, List.of(Text.of("silence.nothing")), new Output(false, "", Instant.EPOCH), false);
     }
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Instant until = now.plus(input.expires());
-    List<String> effects =
+    List<Text> effects =
         List.of(
-            "silences the alerts with %s in \"%s\""
-                .formatted(
-                    OutsideText.line(String.join(", ", MetricLabels.matchers(matchers)), 500),
-                    api.client().name()));
+            Text.of(
+                "silence.effect",
+                OutsideText.line(String.join(", ", MetricLabels.matchers(matchers)), 500),
+                api.client().name()));
     if (there.isPresent()
         && matchersOf(there.get()).equals(matchers)
         && !there.get().instant("/endsAt").isBefore(until)) {

@@ -5,6 +5,7 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.alert.Unsilence.Input;
 import dev.tasuki.catalogue.alert.Unsilence.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.SystemAnswer;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,7 @@ public record UnsilenceHand(MonitoringApis apis) implements PreparingHand<Input,
     AlertmanagerApi api = apis.alertmanager(input.system(), attempt);
     List<SystemAnswer> silences = api.lastingSilences(attempt.call(), input.key());
     Map<String, String> facts = Map.of("system", api.client().identity());
-    List<String> effects =
-        List.of("lifts this run's silence in \"%s\"".formatted(api.client().name()));
+    List<Text> effects = List.of(Text.of("silence.lift", api.client().name()));
     if (silences.isEmpty()) {
       return Prepared.nothing(facts, effects, new Output(false), false);
     }

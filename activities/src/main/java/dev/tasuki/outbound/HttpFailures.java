@@ -56,7 +56,7 @@ final class HttpFailures {
       // A redirect may follow a change that was made.
       return unanswered(
           status >= 500
-              ? "the system \"%s\" has trouble; look at its status. It said: %s"
+              ? "the system \"%s\" is failing; check its status. It said: %s"
                   .formatted(system, said)
               : "the system \"%s\" redirects the request (%d); write its final address and names in tasuki.yml"
                   .formatted(system, status));
@@ -75,7 +75,7 @@ final class HttpFailures {
       case 408 ->
           refused(
               RunbookError.TARGET_TRANSIENT,
-              "the system \"%s\" has trouble; look at its status. It said: %s"
+              "the system \"%s\" is failing; check its status. It said: %s"
                   .formatted(system, said));
       default ->
           refused(

@@ -7,6 +7,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.people.PagerEvent.Input;
 import dev.tasuki.catalogue.people.PagerEvent.Output;
 import dev.tasuki.configuration.SystemKind;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.SystemClient;
 import dev.tasuki.outbound.SystemFailure;
@@ -35,8 +36,7 @@ public record PagerEventHand(Systems systems) implements PreparingHand<Input, Ou
                 .configured()
                 .having("", service, attempt.call().target(), SystemKind.PAGERDUTY));
     Map<String, String> facts = Map.of("system", client.identity());
-    List<String> effects =
-        List.of("sends \"%s\" to the pager of \"%s\"".formatted(input.op(), input.service()));
+    List<Text> effects = List.of(Text.of("pager.effect", input.op(), input.service()));
     String routingKey = client.secret(service);
     Event event = new Event(input.op(), input.key(), payload(input, attempt.call()));
     if (input.op().equals("trigger")) {

@@ -5,6 +5,7 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.catalogue.people.DoTask.Input;
 import dev.tasuki.catalogue.people.DoTask.Output;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 
@@ -12,11 +13,17 @@ import java.util.Map;
 public final class TaskHand implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
+    Text who =
+        input.who().stream()
+            .map(Text::literal)
+            .reduce((some, next) -> Text.of("task.or", some, next))
+            .orElse(Text.EMPTY);
     return Prepared.change(
         Map.of(),
-        List.of("asks " + String.join(" or ", input.who()) + " to do it by hand"),
+        List.of(Text.of("task.asks", who)),
         () -> {
-          throw new IllegalStateException("a run asks people itself to do their tasks");
+          throw new IllegalStateException(
+              "a run assigns manual tasks itself, without this handler");
         });
   }
 }

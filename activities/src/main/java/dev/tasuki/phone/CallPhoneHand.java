@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.people.CallPhone.Output;
 import dev.tasuki.configuration.NamedSystem;
 import dev.tasuki.configuration.SystemKind;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.AwsSystem;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.SystemClient;
@@ -57,7 +58,7 @@ public record CallPhoneHand(Systems systems, AwsCalls aws, Addressees people)
             .matcher(OutsideText.line(input.message(), 500))
             .replaceAll(found -> fullWidth(found.group().charAt(0)));
     String language = JAPANESE.matcher(message).find() ? "ja-JP" : "en-US";
-    String line = "makes a phone call to " + input.person();
+    Text line = Text.of("phone.calls", input.person());
     return Prepared.change(
         Map.of(CallPhone.NUMBER, number),
         List.of(line),
@@ -65,7 +66,8 @@ public record CallPhoneHand(Systems systems, AwsCalls aws, Addressees people)
           // A run that an earlier release began repeats this step without a probe.
           String id =
               placed(attempt).orElseGet(() -> service.place(number, message, language, attempt));
-          attempt.progress(Map.of("line", line, "call", id, "token", attempt.call().token()));
+          attempt.progress(
+              Map.of("line", line.english(), "call", id, "token", attempt.call().token()));
           return SystemFailure.afterChange(() -> awaitEnd(service, id, attempt));
         });
   }

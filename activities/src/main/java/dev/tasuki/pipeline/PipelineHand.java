@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
 import dev.tasuki.configuration.SystemKind;
 import dev.tasuki.github.GithubRepository;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.AwsSystem;
 import dev.tasuki.outbound.StepMarks;
 import dev.tasuki.outbound.SystemClient;
@@ -87,7 +88,7 @@ public final class PipelineHand implements PreparingHand<Input, Output> {
       String revision = project.pipelines().revision(input);
       return Prepared.change(
           project.facts(revision),
-          List.of("starts a pipeline of %s at revision %s".formatted(project.name(), revision)),
+          List.of(Text.of("pipeline.start", project.name(), revision)),
           () -> project.pipelines().dispatch(input));
     }
     Pipelines.require("id", input.id());
@@ -95,7 +96,7 @@ public final class PipelineHand implements PreparingHand<Input, Output> {
         ? rerun(project, input.id(), attempt)
         : Prepared.inSteps(
             Map.of(),
-            () -> List.of("reads; changes nothing"),
+            () -> List.of(Text.of("reads")),
             () -> new Hand.Outcome<>(read(project.pipelines(), input, attempt), false));
   }
 
@@ -115,10 +116,7 @@ public final class PipelineHand implements PreparingHand<Input, Output> {
     Map<String, String> facts = project.facts(run.revision());
     if (run.succeeded()) {
       return Prepared.nothing(
-          facts,
-          List.of("the pipeline's run %s is %s".formatted(id, run.status())),
-          run.output(false),
-          false);
+          facts, List.of(Text.of("pipeline.state", id, run.status())), run.output(false), false);
     }
     if (!run.finished()) {
       throw new RunbookException(
@@ -127,7 +125,7 @@ public final class PipelineHand implements PreparingHand<Input, Output> {
     }
     return Prepared.change(
         facts,
-        List.of("reruns the failed jobs of %s in %s".formatted(id, project.name())),
+        List.of(Text.of("pipeline.rerun", id, project.name())),
         () -> {
           attempt.progress(Map.of(ROUND, run.round()));
           project.pipelines().rerunFailed(id);

@@ -31,7 +31,7 @@ public record NotifyHand(PostMessageHand posting, Addressees people)
     if (members.isEmpty() || members.size() > MOST_PEOPLE) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
-          "\"to\" names %d people, expected 1 to %d; name other groups, or use slack.post"
+          "\"to\" names %d recipients, expected 1 to %d; name other groups, or use slack.post"
               .formatted(members.size(), MOST_PEOPLE));
     }
     Map<String, List<String>> readers = new LinkedHashMap<>();

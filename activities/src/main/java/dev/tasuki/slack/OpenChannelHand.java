@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.slack.OpenChannel;
 import dev.tasuki.catalogue.slack.OpenChannel.Input;
 import dev.tasuki.catalogue.slack.OpenChannel.Output;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.message.Text;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -33,13 +34,13 @@ public final class OpenChannelHand implements PreparingHand<Input, Output> {
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     List<Member> invited = people.of(input.invite(), attempt.call().target());
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        (input.restricted() ? "opens the private channel " : "opens the public channel ")
-            + input.name());
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of(input.restricted() ? "channel.private" : "channel.public", input.name()));
     if (!invited.isEmpty()) {
       effects.add(
-          "invites to it: " + invited.stream().map(Member::name).collect(Collectors.joining(", ")));
+          Text.of(
+              "channel.invites",
+              invited.stream().map(Member::name).collect(Collectors.joining(", "))));
     }
     Optional<Conversation> there = find(input);
     return Prepared.inSteps(

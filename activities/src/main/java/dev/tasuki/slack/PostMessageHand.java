@@ -11,6 +11,7 @@ import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class PostMessageHand implements PreparingHand<Input, Output> {
     SlackApi.Place place = places(named, attempt).getFirst();
     return Prepared.change(
         facts(place),
-        List.of("posts a message to channel " + place.channel()),
+        List.of(Text.of("channel.posts", place.channel())),
         () -> {
           attempt.fence();
           String ts = slack.post(place, message, mark(attempt.call()));

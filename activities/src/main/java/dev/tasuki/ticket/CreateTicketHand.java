@@ -6,6 +6,7 @@ import dev.tasuki.activity.PreparingHand;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.people.CreateTicket.Input;
 import dev.tasuki.catalogue.people.CreateTicket.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.OutsideText;
 import dev.tasuki.outbound.StepMarks;
 import dev.tasuki.outbound.SystemRequest;
@@ -23,7 +24,7 @@ public record CreateTicketHand(Trackers trackers) implements PreparingHand<Input
     if (there.isPresent()) {
       return Prepared.nothing(
           tracker.facts(),
-          List.of("the ticket %s has this key already".formatted(there.get().id())),
+          List.of(Text.of("ticket.there", there.get().id())),
           new Output(false, there.get().id(), there.get().url()),
           false);
     }
@@ -37,7 +38,7 @@ public record CreateTicketHand(Trackers trackers) implements PreparingHand<Input
         tracker.creation(input, OutsideText.title(input.title(), 250), labels, attempt.call());
     return Prepared.change(
         tracker.facts(),
-        List.of("opens a ticket in %s".formatted(tracker.project())),
+        List.of(Text.of("ticket.open", tracker.project())),
         () -> tracker.created(creation.change(attempt)));
   }
 

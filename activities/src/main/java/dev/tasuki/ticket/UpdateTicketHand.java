@@ -7,6 +7,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.people.UpdateTicket.Input;
 import dev.tasuki.catalogue.people.UpdateTicket.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.StepMarks;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.SystemRequest;
@@ -21,7 +22,7 @@ public record UpdateTicketHand(Trackers trackers) implements PreparingHand<Input
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Tracker tracker = trackers.ofTicket(input.id(), attempt);
     List<SystemRequest> missing = missing(tracker, input, attempt.call());
-    List<String> effects = List.of("updates the ticket %s".formatted(input.id()));
+    List<Text> effects = List.of(Text.of("ticket.update", input.id()));
     if (missing.isEmpty()) {
       return Prepared.nothing(tracker.facts(), effects, new Output(false), false);
     }

@@ -233,7 +233,7 @@ final class ApprovalCheck {
           || !decision.firstRunId().equals(call.run().firstRunId())
           || !decision.gate().equals(proof.question().gate())
           || !decision.digest().equals(digest)) {
-        throw unproven(call, decision.person().name() + " decided another question");
+        throw unproven(call, decision.person().name() + " decided on another approval request");
       }
       if (decision.verdict() != Verdict.APPROVE) {
         throw unproven(call, decision.person().name() + " did not approve");

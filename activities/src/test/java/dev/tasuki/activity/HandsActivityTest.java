@@ -145,7 +145,7 @@ class HandsActivityTest {
   @Test
   void anUnknownActionSaysWhatToDo() {
     assertThat(temporal.failureOf("kubernetes.fly", Calls.of("node", "n1")).message())
-        .contains("no hand for \"kubernetes.fly\"");
+        .contains("no action handler for \"kubernetes.fly\"");
   }
 
   @Test
@@ -155,7 +155,7 @@ class HandsActivityTest {
     assertThat(failure.code()).isEqualTo(RunbookError.ACTION_WITHOUT_HAND.id());
     assertThat(failure.message())
         .startsWith(
-            "this version of Tasuki has no hand for \"%s\", only its contract; nothing was done"
+            "this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done"
                 .formatted(action));
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.CordonNode.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,6 +84,15 @@ final class PreparingHandTest {
         .satisfies(look -> assertThat(look.facts()).isEqualTo(fact(1)))
         .satisfies(look -> assertThat(look.effects()).containsExactly("from 1"));
     assertThat(log).containsExactly("rehearsed");
+  }
+
+  @Test
+  void aStringOfAnOwnActionIsShownAsItIsInEveryLanguage() {
+    List<String> effects = List.of("evicts 7 pods");
+
+    Look look = Prepared.change(fact(1), effects, () -> "sent").look(Fidelity.FULL);
+
+    assertThat(look.effectTexts()).map(text -> text.in(Locale.JAPANESE)).isEqualTo(effects);
   }
 
   @Test

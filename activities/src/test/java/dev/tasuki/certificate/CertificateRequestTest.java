@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.certificate.AlternativeName.Kind;
 import dev.tasuki.certificate.CertificateRequest.Legible;
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -182,6 +183,6 @@ class CertificateRequestTest {
     name.addRDN(BCStyle.O, DERNull.INSTANCE);
 
     assertThat(CertificateRequest.read(Requests.of(name.build()).base64()))
-        .isEqualTo(new CertificateRequest.Illegible("a name in its subject is no text"));
+        .isEqualTo(new CertificateRequest.Illegible(Text.of("fact.csr.subject-not-text")));
   }
 }

@@ -38,7 +38,7 @@ class RubbishRequestTest {
 
   private static String why(String request) {
     assertThat(CertificateRequest.read(request)).isInstanceOf(Illegible.class);
-    return ((Illegible) CertificateRequest.read(request)).why();
+    return ((Illegible) CertificateRequest.read(request)).why().english();
   }
 
   private static String whyOf(byte[] der) {

@@ -89,13 +89,13 @@ class ShippedHandsTest {
   @Test
   void aChangingHandThatDoesNotPrepareIsRefused() {
     assertThatThrownBy(() -> new HandList(List.of(new Unprepared(CordonNode.CONTRACT)), Set.of()))
-        .hasMessage("kubernetes.cordon changes something; make its hand a PreparingHand");
+        .hasMessage("kubernetes.cordon changes something; make its handler a PreparingHand");
   }
 
   @Test
   void aSecondHandForAnActionIsRefused() {
     assertThatThrownBy(() -> shipped.with(List.of(shipped.of(CordonNode.CONTRACT))))
-        .hasMessage("two hands do kubernetes.cordon");
+        .hasMessage("two handlers exist for kubernetes.cordon");
   }
 
   @Test

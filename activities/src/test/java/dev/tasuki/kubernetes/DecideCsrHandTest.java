@@ -13,6 +13,7 @@ import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.FakeCluster;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -95,6 +96,15 @@ class DecideCsrHandTest {
                 + " kubernetes.io/kubelet-serving for \"server auth\", valid for 3600 s; the request"
                 + " is sha256:");
     assertThat(look.effects()).hasSize(5);
+  }
+
+  @Test
+  void aRequestersNameThatReadsLikeASentenceIsNotTranslated() {
+    asked(Requests.of(NODE).dns("n1, and 3 more"));
+
+    assertThat(look("deny").effectTexts())
+        .map(text -> text.in(Locale.JAPANESE))
+        .contains("その他の名前: DNS \"n1, and 3 more\"", "鍵: EC P-256、CA ではありません、その他の拡張: なし");
   }
 
   @Test

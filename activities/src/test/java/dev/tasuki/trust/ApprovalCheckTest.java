@@ -182,15 +182,17 @@ class ApprovalCheckTest {
     run.input.put("node", "ip-10-0-1-18");
     refused(
         new GateProof(run.question(), false, run.way(false), run.deferred, proof.decisions()),
-        "hanako decided another question");
+        "hanako decided on another approval request");
   }
 
   @Test
   void aDecisionForAnotherGateOrRunDoesNotCount() {
     DecisionRecord good = run.decision(Forgery.HANAKO);
-    refused(with(other(good, "other:run:x", good.firstRunId(), "act")), "another question");
-    refused(with(other(good, good.workflowId(), "run-0", "act")), "another question");
-    refused(with(other(good, good.workflowId(), good.firstRunId(), "later")), "another question");
+    refused(with(other(good, "other:run:x", good.firstRunId(), "act")), "another approval request");
+    refused(with(other(good, good.workflowId(), "run-0", "act")), "another approval request");
+    refused(
+        with(other(good, good.workflowId(), good.firstRunId(), "later")),
+        "another approval request");
   }
 
   private static DecisionRecord other(DecisionRecord of, String run, String first, String gate) {

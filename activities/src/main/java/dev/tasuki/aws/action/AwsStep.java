@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.aws.call.AwsCalls;
 import dev.tasuki.aws.call.AwsError;
 import dev.tasuki.aws.call.ErrorCodes;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -285,7 +286,7 @@ public final class AwsStep {
   }
 
   /** The effect of a step that has nothing to send. */
-  public static String already(String name) {
-    return "%s is as asked for already, or on its way there".formatted(name);
+  public static Text already(String name) {
+    return Text.of("aws.already", name);
   }
 }

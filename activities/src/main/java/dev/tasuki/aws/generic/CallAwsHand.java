@@ -17,6 +17,7 @@ import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.aws.CallAws.Input;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -62,19 +63,19 @@ public final class CallAwsHand implements PreparingHand<Input, Object> {
     if (!row.risk().changes()) {
       return Prepared.inSteps(
           Map.of(),
-          () -> List.of("reads; changes nothing"),
+          () -> List.of(Text.of("reads")),
           () -> new Outcome<>(read(input, attempt), false));
     }
     Target target = attempt.call().target();
     RowReads reads = new RowReads(aws, attempt, call);
     SortedMap<String, Object> facts = row.facts().map(reads::facts).orElseGet(TreeMap::new);
     facts.put(CallAws.ACCOUNT, target.id().orElse(target.account()));
-    String effect =
-        "calls %s in account %s, region %s"
-            .formatted(
-                call,
-                target.account(),
-                input.region().isEmpty() ? target.region() : input.region());
+    Text effect =
+        Text.of(
+            "aws.calls",
+            call,
+            target.account(),
+            input.region().isEmpty() ? target.region() : input.region());
     return Prepared.inSteps(facts, () -> List.of(effect), () -> change(call, row, attempt))
         .afterLoss(afterLoss(facts, row, reads, attempt))
         .rehearsedWherePossible(

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.kubernetes.access.KubernetesFailures;
 import dev.tasuki.kubernetes.read.LogReads;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -158,10 +159,10 @@ final class Containers {
     }
   }
 
-  static String arguments(List<String> args) {
+  static Text arguments(List<String> args) {
     return args.isEmpty()
-        ? "without arguments"
-        : FlatFields.text("with the arguments " + args, FlatFields.TEXT);
+        ? Text.of("job.plain")
+        : Text.of("job.arguments", args).cut(FlatFields.TEXT);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
@@ -41,12 +42,15 @@ public record DebugHand(KubernetesClients clients, PodWorks works)
     EphemeralContainer wanted = wanted(input, image, target, attempt);
     Map<String, Object> facts =
         Map.of(DebugPod.UID, target.uid(), DebugPod.IMAGE, image.reference());
-    List<String> effects =
+    List<Text> effects =
         List.of(
-            "adds a container of %s to pod %s/%s, beside %s"
-                .formatted(image.reference(), input.namespace(), input.pod(), target.container()),
+            Text.of(
+                "debug.adds",
+                image.reference(),
+                input.namespace() + "/" + input.pod(),
+                target.container()),
             Containers.arguments(input.args()),
-            "it stays in the pod until the pod is gone");
+            Text.of("debug.stays"));
     if (there(target.pod(), wanted)) {
       // One that is there is this step's: its name is.
       return Prepared.nothing(

@@ -11,6 +11,7 @@ import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -47,14 +48,13 @@ public record ExecHand(KubernetesClients clients, PodWorks works, InstantSource 
     return Prepared.change(
         Map.of(Exec.UID, container.uid(), Exec.ARGV, argv),
         List.of(
-            FlatFields.text("runs " + argv, FlatFields.TEXT),
-            "in container %s of pod %s/%s, for at most %d s"
-                .formatted(
-                    container.container(),
-                    input.namespace(),
-                    input.pod(),
-                    input.within().toSeconds()),
-            "what it does cannot be tried beforehand"),
+            Text.of("exec.runs", argv).cut(FlatFields.TEXT),
+            Text.of(
+                "exec.where",
+                container.container(),
+                input.namespace() + "/" + input.pod(),
+                input.within().toSeconds()),
+            Text.of("exec.untried")),
         () -> send(input, container, argv, attempt));
   }
 

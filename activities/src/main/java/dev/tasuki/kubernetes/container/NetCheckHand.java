@@ -10,8 +10,9 @@ import dev.tasuki.catalogue.kubernetes.NetCheck.Reached;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.view.FlatFields;
-import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.time.InstantSource;
@@ -32,14 +33,14 @@ public record NetCheckHand(KubernetesClients clients, PodWorks works, InstantSou
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     List<NetTarget> targets = input.targets().stream().map(NetTarget::of).toList();
     PodWork.Image image = works.image(input.image(), input.namespace());
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "runs a Job of %s in %s, which asks %d target(s) and then ends"
-            .formatted(image.reference(), input.namespace(), targets.size()));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("netcheck.runs", image.reference(), input.namespace(), targets.size()));
     effects.addAll(
-        ShortList.of(
-            targets.stream().map(target -> String.join(" ", target.argv())).toList(),
-            SHOWN_TARGETS));
+        Effects.first(
+            SHOWN_TARGETS,
+            targets.stream()
+                .map(target -> Text.literal(String.join(" ", target.argv())))
+                .toList()));
     return job(input, image, targets, attempt)
         .prepare(
             contract().name(),

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.RunJob.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.PodWork;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -36,17 +37,16 @@ public record RunJobHand(KubernetesClients clients, PodWorks works, InstantSourc
    * @param purpose lines for people, before those of the Job
    */
   <O> Prepared<O> prepare(
-      Input input, Attempt attempt, List<String> purpose, Function<Output, O> reading) {
+      Input input, Attempt attempt, List<Text> purpose, Function<Output, O> reading) {
     PodWork.Image image = image(input);
-    List<String> effects = new ArrayList<>(purpose);
+    List<Text> effects = new ArrayList<>(purpose);
     effects.add(
-        "runs %s once in %s, for at most %d s"
-            .formatted(image.reference(), input.namespace(), input.within().toSeconds()));
+        Text.of("job.runs", image.reference(), input.namespace(), input.within().toSeconds()));
     effects.add(Containers.arguments(input.args()));
     effects.add(
         input.serviceAccount().isEmpty()
-            ? "without a token for the API server"
-            : "as the service account " + input.serviceAccount() + ", with its token");
+            ? Text.of("job.tokenless")
+            : Text.of("job.account", input.serviceAccount()));
     StepJob job =
         new StepJob(clients, attempt, clock, input.namespace(), input.within(), pod(input, image));
     return job.prepare(

@@ -9,6 +9,7 @@ import dev.tasuki.kubernetes.object.ProtectedObjects;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -105,7 +106,7 @@ final class StepJob {
 
   /** Prepares to make it, unless a lost attempt has, and to wait for its end. */
   <O> Prepared<O> prepare(
-      String action, Map<String, Object> facts, List<String> effects, Function<Ended, O> output) {
+      String action, Map<String, Object> facts, List<Text> effects, Function<Ended, O> output) {
     ObjectPlace place = new ObjectPlace("batch/v1", "Job", job.getMetadata().getNamespace(), "");
     ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
     Optional<Job> there = find();

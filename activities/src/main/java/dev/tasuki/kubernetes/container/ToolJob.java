@@ -7,6 +7,7 @@ import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,7 +38,7 @@ public final class ToolJob {
   public <O> Prepared<O> prepare(
       Place place,
       List<String> args,
-      String effect,
+      Text effect,
       Attempt attempt,
       Function<RunJob.Output, O> reading) {
     return jobs.prepare(input(place, args), attempt, List.of(effect), reading);

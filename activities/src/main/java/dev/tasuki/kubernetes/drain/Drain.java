@@ -146,7 +146,7 @@ final class Drain {
         case Evictions.Answer.NamespaceEnds _ ->
             waits(drained, "", "its namespace is being deleted");
         case Evictions.Answer.TwoBudgets _ ->
-            drained.givenUp("more than one disruption budget covers it; mend the budgets");
+            drained.givenUp("more than one disruption budget covers it; fix the budgets");
         case Evictions.Answer.SlowDown slower -> {
           waits(drained, "", "the API server asks to slow down");
           quietUntil = clock.instant().plus(slower.delay());

@@ -1,13 +1,15 @@
 package dev.tasuki.kubernetes.drain;
 
-import dev.tasuki.catalogue.kubernetes.DrainNode.Skipped;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.NodeFields;
 import dev.tasuki.kubernetes.view.PodFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +17,6 @@ import java.util.stream.Collectors;
 
 /** Says to people, before they decide, what a drain would do. */
 final class DrainEffects {
-  private static final int LINES = 20;
 
   private final Budgets budgets;
 
@@ -23,49 +24,40 @@ final class DrainEffects {
     this.budgets = budgets;
   }
 
-  List<String> of(Node node, PodFilters.Sorted sorted) {
-    List<String> lines = new ArrayList<>();
+  List<Text> of(Node node, PodFilters.Sorted sorted) {
+    List<Text> lines = new ArrayList<>();
     int evicted = sorted.evict().size();
-    lines.add(evicted == 1 ? "evicts 1 pod" : "evicts %d pods".formatted(evicted));
+    lines.add(evicted == 1 ? Text.of("drain.evicts.one") : Text.of("drain.evicts", evicted));
     if (!NodeFields.unschedulable(node)) {
-      lines.add("begins only once the node is cordoned, which it is not yet");
+      lines.add(Text.of("drain.cordon"));
     }
     List<String> lost = sorted.lostForGood().stream().sorted().toList();
-    lost.forEach(pod -> lines.add("%s is lost for good: nothing makes it again".formatted(pod)));
+    lost.forEach(pod -> lines.add(Text.of("drain.lost", pod)));
     List<String> data = sorted.localDataLost().stream().sorted().toList();
-    data.forEach(pod -> lines.add("the local data of %s is lost for good".formatted(pod)));
+    data.forEach(pod -> lines.add(Text.of("drain.data", pod)));
     lines.addAll(whatBudgetsSay(sorted.evict()));
-    byOwner(sorted.evict())
-        .forEach((owner, count) -> lines.add("evicts %d of %s".formatted(count, owner)));
-    Map<String, Long> left =
-        sorted.leave().stream()
-            .collect(Collectors.groupingBy(Skipped::reason, TreeMap::new, Collectors.counting()));
-    left.forEach((reason, count) -> lines.add("leaves %d alone: each %s".formatted(count, reason)));
-    if (lines.size() <= LINES) {
-      return lines;
-    }
-    List<String> shown = new ArrayList<>(lines.subList(0, LINES - 1));
-    shown.add("and %d lines more".formatted(lines.size() - shown.size()));
-    return shown;
+    byOwner(sorted.evict()).forEach((owner, count) -> lines.add(Text.of("drain.of", count, owner)));
+    Map<Text, Integer> left = new TreeMap<>(Comparator.comparing(Text::english));
+    sorted.whyLeft().forEach(reason -> left.merge(reason, 1, Integer::sum));
+    left.forEach((reason, count) -> lines.add(Text.of("drain.leaves", count, reason)));
+    return Effects.of(lines, List.of());
   }
 
-  private List<String> whatBudgetsSay(List<Pod> pods) {
+  private List<Text> whatBudgetsSay(List<Pod> pods) {
     if (pods.isEmpty()) {
       return List.of();
     }
     List<PodDisruptionBudget> all = budgets.now();
-    List<String> lines = new ArrayList<>();
+    List<Text> lines = new ArrayList<>();
     for (Pod pod : pods) {
       List<PodDisruptionBudget> covering =
           all.stream().filter(budget -> Budgets.covers(budget, pod)).toList();
       if (covering.size() > 1) {
-        lines.add(
-            "%s cannot be evicted: more than one budget covers it"
-                .formatted(PodFields.nameOf(pod)));
+        lines.add(Text.of("drain.budgets", PodFields.nameOf(pod)));
       } else if (covering.stream().anyMatch(DrainEffects::allowsNothing)) {
         lines.add(
-            "%s waits: budget %s allows no disruption now"
-                .formatted(PodFields.nameOf(pod), covering.getFirst().getMetadata().getName()));
+            Text.of(
+                "drain.waits", PodFields.nameOf(pod), covering.getFirst().getMetadata().getName()));
       }
     }
     return lines;

@@ -62,7 +62,7 @@ final class DrainObstacles {
     List<PodDisruptionBudget> covering =
         budgets.stream().filter(budget -> Budgets.covers(budget, pod)).toList();
     if (covering.size() > 1) {
-      return Optional.of("more than one budget covers it; mend the budgets");
+      return Optional.of("more than one budget covers it; fix the budgets");
     }
     return covering.stream()
         .filter(DrainEffects::allowsNothing)

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.DrainNode.Skipped;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.PodFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -35,7 +36,7 @@ final class PodFilters {
   /**
    * What is to become of the pods.
    *
-   * @param leave and why
+   * @param whyLeft the reason of each pod that is left
    * @param forbidden why nothing may be evicted at all; empty if it may
    * @param lostForGood namespace and name of pods that nothing makes again
    * @param localDataLost namespace and name of pods whose local data goes with them
@@ -43,6 +44,7 @@ final class PodFilters {
   record Sorted(
       List<Pod> evict,
       List<Skipped> leave,
+      List<Text> whyLeft,
       List<String> forbidden,
       List<String> lostForGood,
       List<String> localDataLost) {}
@@ -50,7 +52,7 @@ final class PodFilters {
   private sealed interface Verdict {
     record Evict(boolean lostForGood, boolean localDataLost) implements Verdict {}
 
-    record Leave(String reason) implements Verdict {}
+    record Leave(Text reason) implements Verdict {}
 
     record Forbid(String reason) implements Verdict {}
   }
@@ -58,6 +60,7 @@ final class PodFilters {
   Sorted sort(List<Pod> pods) {
     Sorted sorted =
         new Sorted(
+            new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
@@ -74,14 +77,16 @@ final class PodFilters {
             sorted.localDataLost().add(PodFields.nameOf(pod));
           }
         }
-        case Verdict.Leave leave ->
-            sorted
-                .leave()
-                .add(
-                    new Skipped(
-                        pod.getMetadata().getNamespace(),
-                        pod.getMetadata().getName(),
-                        leave.reason()));
+        case Verdict.Leave(Text reason) -> {
+          sorted.whyLeft().add(reason);
+          sorted
+              .leave()
+              .add(
+                  new Skipped(
+                      pod.getMetadata().getNamespace(),
+                      pod.getMetadata().getName(),
+                      reason.english()));
+        }
         case Verdict.Forbid forbid ->
             sorted.forbidden().add(PodFields.nameOf(pod) + " " + forbid.reason());
       }
@@ -91,7 +96,7 @@ final class PodFilters {
 
   private Verdict verdict(Pod pod) {
     if (terminatingForTooLong(pod, input, now)) {
-      return new Verdict.Leave("has been terminating for too long to be waited for");
+      return new Verdict.Leave(Text.of("drain.terminating"));
     }
     Optional<OwnerReference> controller = Metadata.controllerOf(pod.getMetadata());
     boolean ofDaemonSet = controller.filter(c -> DAEMON_SET.equals(c.getKind())).isPresent();
@@ -100,10 +105,10 @@ final class PodFilters {
       String version = String.valueOf(controller.get().getApiVersion());
       if (!version.startsWith("apps/")) {
         // Such as OpenKruise's, which kubectl looks for among those of Kubernetes and misses.
-        return new Verdict.Leave("is managed by DaemonSet %s of %s".formatted(name, version));
+        return new Verdict.Leave(Text.of("managed-by-daemonset", name, version));
       }
       if (daemonSetExists(pod, name)) {
-        return new Verdict.Leave("is managed by DaemonSet " + name);
+        return new Verdict.Leave(Text.of("drain.daemonset", name));
       }
       if (!input.force()) {
         return new Verdict.Forbid(
@@ -113,7 +118,7 @@ final class PodFilters {
     }
     if (pod.getMetadata().getAnnotations() != null
         && pod.getMetadata().getAnnotations().containsKey(STATIC_POD)) {
-      return new Verdict.Leave("is a static pod of the node");
+      return new Verdict.Leave(Text.of("part.static-pod-node"));
     }
     boolean localData = hasEmptyDir(pod) && !PodFields.finished(pod);
     if (localData && !input.deleteEmptyDir()) {

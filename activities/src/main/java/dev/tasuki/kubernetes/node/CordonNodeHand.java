@@ -8,6 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.NodeFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 
@@ -24,13 +25,13 @@ public record CordonNodeHand(KubernetesClients clients) implements ObjectHand<In
       boolean ours = owner.equals(mark);
       return Prepared.nothing(
           Nodes.identity(node),
-          List.of("node %s is cordoned already; it is left as it is".formatted(input.node())),
+          List.of(Text.of("cordon.already", input.node())),
           new Output(ours, uid, owner),
           ours);
     }
     return Prepared.change(
         Nodes.identity(node),
-        List.of("no new pods on node %s".formatted(input.node())),
+        List.of(Text.of("cordon", input.node())),
         () -> {
           new NodePatch(clients).send(node, true, mark, attempt);
           return new Output(true, uid, mark);

@@ -13,6 +13,7 @@ import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -41,14 +42,16 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
     Instant until = clock.instant().plus(input.within());
     OneObject place = place(input, attempt);
     Optional<GenericKubernetesResource> found = place.findToChange(contract().name());
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
-        "the agent on %s packs its logs (%s) into %s"
-            .formatted(
-                input.node(), String.join(", ", input.categories()), artifact(input, attempt)));
+        Text.of(
+            "node.logs",
+            input.node(),
+            String.join(", ", input.categories()),
+            artifact(input, attempt)));
     if (found.isPresent()) {
       refuseOthers(input, found.get(), attempt);
-      effects.add("takes away what is left of an earlier request for that node");
+      effects.add(Text.of("node.logs.before"));
     }
     Prepared<Output> prepared =
         Prepared.awaited(
@@ -95,7 +98,7 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
             reason.equals("Success"),
             FlatFields.text(reason, 64),
             FlatFields.text(Masks.over(Tree.text(end, "message")), FlatFields.TEXT),
-            artifact(input, attempt),
+            artifact(input, attempt).english(),
             uid);
       }
       if (clock.instant().isAfter(until)) {
@@ -166,14 +169,17 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
 
   private static SortedMap<String, Object> facts(Node node, Input input, Attempt attempt) {
     SortedMap<String, Object> facts = Nodes.identity(node);
-    facts.put(NodeLogs.DESTINATION, artifact(input, attempt));
+    facts.put(NodeLogs.DESTINATION, artifact(input, attempt).english());
     return facts;
   }
 
-  private static String artifact(Input input, Attempt attempt) {
+  private static Text artifact(Input input, Attempt attempt) {
     return input.bucket().isEmpty()
-        ? "/var/log/support/%s-logs.tar.gz on node %s".formatted(input.node(), input.node())
-        : "s3://%s/%s".formatted(input.bucket(), key(input, attempt));
+        ? Text.of(
+            "fact.logs.on-node",
+            "/var/log/support/%s-logs.tar.gz".formatted(input.node()),
+            input.node())
+        : Text.literal("s3://%s/%s".formatted(input.bucket(), key(input, attempt)));
   }
 
   private static String key(Input input, Attempt attempt) {

@@ -12,6 +12,7 @@ import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.NodeFields;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -37,8 +38,8 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
       boolean ours = owner.equals(mark);
       return Prepared.nothing(
           Nodes.identity(read),
-          List.of("changes nothing: the taint is there already, " + whose(owner)),
-          output(ours, ours ? "" : whose(owner), read, read),
+          List.of(Text.of("nothing", Text.of("taint.there", whose(owner)))),
+          output(ours, ours ? "" : whose(owner).english(), read, read),
           ours);
     }
     refuseReady(input, read);
@@ -50,24 +51,22 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
         .rehearsedBy(() -> node.rehearseMerge(read, patch, ""));
   }
 
-  private static String effect(Input input, Taints.Taint taint) {
-    String pods =
+  private static Text effect(Input input, Taints.Taint taint) {
+    Text pods =
         switch (taint.effect()) {
-          case "NoExecute" ->
-              "pods that do not tolerate it are deleted, without disruption budgets";
-          case "PreferNoSchedule" -> "new pods go elsewhere where they can";
-          default -> "no new pods that do not tolerate it";
+          case "NoExecute" -> Text.of("taint.execute");
+          case "PreferNoSchedule" -> Text.of("taint.prefer");
+          default -> Text.of("taint.schedule");
         };
-    return "taint %s on node %s: %s%s"
-        .formatted(
-            taint.shown(),
-            input.node(),
-            pods,
-            OUT_OF_SERVICE.equals(taint.key()) ? ", and their volumes are detached by force" : "");
+    return Text.of(
+        "taint",
+        taint.shown(),
+        input.node(),
+        OUT_OF_SERVICE.equals(taint.key()) ? Text.of("taint.detaches", pods) : pods);
   }
 
-  static String whose(String owner) {
-    return owner.isEmpty() ? "it was not a run that put it there" : "it was put there by " + owner;
+  static Text whose(String owner) {
+    return owner.isEmpty() ? Text.of("taint.not-by-run") : Text.of("taint.by", owner);
   }
 
   private static boolean there(Input input, Taints taints) {
@@ -85,7 +84,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
     if (input.key().startsWith(KUBERNETES_OWN) && !input.key().equals(OUT_OF_SERVICE)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "Kubernetes itself sets and takes away \"%s\"; of these only %s is for people"
+          "Kubernetes itself sets and takes away \"%s\"; of these only %s may be set by users"
               .formatted(input.key(), OUT_OF_SERVICE));
     }
   }

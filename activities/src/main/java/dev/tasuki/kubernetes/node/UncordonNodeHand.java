@@ -8,6 +8,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.NodeFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +22,17 @@ public record UncordonNodeHand(KubernetesClients clients) implements ObjectHand<
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Optional<Node> node =
         new Nodes(clients).findToChange(attempt.call(), contract().name(), input.node());
-    String because = reasonToLeave(node, attempt);
+    Text because = reasonToLeave(node, attempt);
     if (node.isEmpty() || !because.isEmpty()) {
       return Prepared.nothing(
           facts(node),
-          List.of("node %s is left as it is: %s".formatted(input.node(), because)),
-          new Output(false, because),
+          List.of(Text.of("node.left", input.node(), because)),
+          new Output(false, because.english()),
           false);
     }
     return Prepared.change(
         facts(node),
-        List.of("node %s takes pods again".formatted(input.node())),
+        List.of(Text.of("uncordon", input.node())),
         () -> {
           new NodePatch(clients).send(node.get(), false, null, attempt);
           return new Output(true, "");
@@ -44,17 +45,17 @@ public record UncordonNodeHand(KubernetesClients clients) implements ObjectHand<
   }
 
   /** Why there is nothing of this run to take back; empty if there is. */
-  private static String reasonToLeave(Optional<Node> node, Attempt attempt) {
+  private static Text reasonToLeave(Optional<Node> node, Attempt attempt) {
     if (node.isEmpty()) {
-      return "the node is gone";
+      return Text.of("node.gone");
     }
     if (!NodeFields.unschedulable(node.get())) {
-      return "the node is not cordoned";
+      return Text.of("cordon.absent");
     }
     String owner = NodeFields.cordonedBy(node.get());
     if (owner.equals(RunMark.of(attempt.call().run()))) {
-      return "";
+      return Text.EMPTY;
     }
-    return owner.isEmpty() ? "it was not a run that cordoned it" : "it was cordoned by " + owner;
+    return owner.isEmpty() ? Text.of("cordon.not-by-run") : Text.of("cordon.by", owner);
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.FlatFields;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;
@@ -25,18 +26,18 @@ public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<I
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     OneObject node = new OneObject(clients, attempt, ObjectPlace.of(Kind.NODE, "", input.node()));
     Optional<GenericKubernetesResource> read = node.findToChange(contract().name());
-    String because = reasonToLeave(input, read, attempt);
+    Text because = reasonToLeave(input, read, attempt);
     if (read.isEmpty() || !because.isEmpty()) {
       return Prepared.nothing(
           facts(read),
-          List.of("node %s is left as it is: %s".formatted(input.node(), because)),
-          output(because, read, read),
+          List.of(Text.of("node.left", input.node(), because)),
+          output(because.english(), read, read),
           false);
     }
     Map<String, Object> patch = new Taints(read.get()).without(taint(input));
     return Prepared.change(
             facts(read),
-            List.of("node %s loses the taint %s".formatted(input.node(), taint(input).shown())),
+            List.of(Text.of("untaint", input.node(), taint(input).shown())),
             () -> output("", read, Optional.of(node.merge(read.get(), patch, ""))))
         .rehearsedBy(() -> node.rehearseMerge(read.get(), patch, ""));
   }
@@ -59,17 +60,17 @@ public record UntaintNodeHand(KubernetesClients clients) implements ObjectHand<I
   }
 
   /** Why there is nothing of this run to take back; empty if there is. */
-  private static String reasonToLeave(
+  private static Text reasonToLeave(
       Input input, Optional<GenericKubernetesResource> node, Attempt attempt) {
     if (node.isEmpty()) {
-      return "the node is gone";
+      return Text.of("node.gone");
     }
     Taints taints = new Taints(node.get());
     if (!taints.value(taint(input)).equals(Optional.of(input.value()))) {
-      return "the node has no such taint";
+      return Text.of("taint.absent");
     }
     String owner = taints.owner(taint(input));
-    return owner.equals(RunMark.of(attempt.call().run())) ? "" : TaintNodeHand.whose(owner);
+    return owner.equals(RunMark.of(attempt.call().run())) ? Text.EMPTY : TaintNodeHand.whose(owner);
   }
 
   /** A node that is gone has no UID. */

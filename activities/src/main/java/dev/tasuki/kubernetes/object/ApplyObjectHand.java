@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -66,7 +67,7 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Plan plan = plan(input, attempt);
-    List<String> effects = effects(input, plan);
+    List<Text> effects = effects(input, plan);
     if (plan.fields().isEmpty()) {
       Outcome<Output> already = already(plan, attempt.call());
       return Prepared.nothing(plan.facts(), effects, already.output(), already.changed())
@@ -120,22 +121,20 @@ public record ApplyObjectHand(KubernetesClients clients) implements ObjectHand<I
         plan.takenOver());
   }
 
-  private List<String> effects(Input input, Plan plan) {
+  private List<Text> effects(Input input, Plan plan) {
     String what = place(input).shown();
-    List<String> effects = new ArrayList<>();
-    plan.takenOver().forEach(taken -> effects.add("takes over " + taken));
+    List<Text> effects = new ArrayList<>();
+    plan.taken()
+        .forEach(one -> effects.add(Text.of("progress.apply.takes", one.field(), one.manager())));
     if (plan.found().isEmpty()) {
-      effects.add("makes " + what);
-      return Effects.of(effects, ObjectDifferences.of(plan.manifest()));
+      effects.add(Text.of("apply.makes", what));
+      return Effects.of(effects, Effects.data(ObjectDifferences.of(plan.manifest())));
     }
     if (plan.found().get().getMetadata().getDeletionTimestamp() != null) {
-      effects.add(what + " is being deleted already");
+      effects.add(Text.of("deleting", what));
     }
-    effects.add(
-        plan.fields().isEmpty()
-            ? what + " is so already; nothing changes"
-            : "changes " + what + ":");
-    return Effects.of(effects, plan.fields());
+    effects.add(Text.of(plan.fields().isEmpty() ? "apply.same" : "apply.changes", what));
+    return Effects.of(effects, Effects.data(plan.fields()));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.DeleteObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.ObjectDifferences;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -48,8 +49,7 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
     Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));
     Function<Asked, Outcome<Output>> waiting = asked -> gone(input, attempt, object, asked);
     if (found.isEmpty()) {
-      return Prepared.awaited(
-          facts, List.of("%s is gone already".formatted(what)), () -> before, waiting);
+      return Prepared.awaited(facts, List.of(Text.of("gone", what)), () -> before, waiting);
     }
     GenericKubernetesResource there = found.get();
     String uid = there.getMetadata().getUid();
@@ -57,7 +57,7 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
     if (!uid.equals(input.uid())) {
       return Prepared.awaited(
           facts,
-          List.of("%s has UID %s, not %s: it is not deleted".formatted(what, uid, input.uid())),
+          List.of(Text.of("delete.other-uid", what, uid, input.uid())),
           () -> {
             if (!beingDeleted) {
               throw another(input, uid);
@@ -67,13 +67,13 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
           waiting);
     }
     if (beingDeleted) {
-      String effect = "%s is being deleted already; waits until it is gone".formatted(what);
+      Text effect = Text.of("deleting.waits", what);
       return Prepared.awaited(facts, effects(there, effect), () -> before, waiting);
     }
     refuseUnexpected(input, there);
     return Prepared.awaited(
             facts,
-            effects(there, "deletes %s (UID %s)".formatted(what, uid), whatItOwns(input)),
+            effects(there, Text.of("deletes", what, uid), whatItOwns(input)),
             () -> {
               String version = there.getMetadata().getResourceVersion();
               attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(what)));
@@ -109,17 +109,17 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
         asked.changed());
   }
 
-  private static List<String> effects(GenericKubernetesResource there, String... first) {
+  private static List<Text> effects(GenericKubernetesResource there, Text... first) {
     return Effects.of(
         List.of(first),
-        finalizers(there).stream().map(name -> "finalizer " + name + " may hold it").toList());
+        finalizers(there).stream().map(name -> Text.of("finalizer", name)).toList());
   }
 
-  private static String whatItOwns(Input input) {
+  private static Text whatItOwns(Input input) {
     return switch (input.propagation()) {
-      case BACKGROUND -> "what it owns is deleted after it";
-      case FOREGROUND -> "what it owns is deleted before it";
-      case ORPHAN -> "what it owns is left";
+      case BACKGROUND -> Text.of("owned.after");
+      case FOREGROUND -> Text.of("owned.before");
+      case ORPHAN -> Text.of("owned.left");
     };
   }
 

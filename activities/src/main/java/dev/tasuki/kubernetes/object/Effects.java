@@ -1,23 +1,32 @@
 package dev.tasuki.kubernetes.object;
 
-import java.util.ArrayList;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The lines of a look: what matters first, then the fields, as many as may be shown. */
-final class Effects {
+/** Cuts the effects of a preview to as many lines as an approval request shows. */
+public final class Effects {
   private static final int MOST = 20;
 
   private Effects() {}
 
-  /** The first of them; where there are more, the last line says how many. */
-  static List<String> of(List<String> head, List<String> fields) {
-    List<String> lines = Stream.concat(head.stream(), fields.stream()).toList();
-    if (lines.size() <= MOST) {
-      return lines;
-    }
-    List<String> some = new ArrayList<>(lines.subList(0, MOST - 1));
-    some.add("and %d more".formatted(lines.size() - some.size()));
-    return List.copyOf(some);
+  /** {@code head} first, then as many of {@code details} as fit; the last line counts the rest. */
+  public static List<Text> of(List<Text> head, List<Text> details) {
+    List<Text> lines = Stream.concat(head.stream(), details.stream()).toList();
+    return lines.size() <= MOST ? lines : first(MOST - 1, lines);
+  }
+
+  /** So many of the lines, and one that counts the rest, if there is any. */
+  public static List<Text> first(int shown, List<Text> lines) {
+    return lines.size() <= shown
+        ? lines
+        : Stream.concat(
+                lines.stream().limit(shown), Stream.of(Text.of("more", lines.size() - shown)))
+            .toList();
+  }
+
+  /** Lines of data, such as the fields of an object, which are the same in every language. */
+  public static List<Text> data(List<String> lines) {
+    return lines.stream().map(Text::literal).toList();
   }
 }

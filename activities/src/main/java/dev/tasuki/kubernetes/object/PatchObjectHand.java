@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.ObjectDifferences;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -29,24 +30,22 @@ public record PatchObjectHand(KubernetesClients clients) implements ObjectHand<I
     Plan plan = plan(input, attempt);
     GenericKubernetesResource found = plan.found();
     String uid = found.getMetadata().getUid();
-    String what =
+    String shown = place(input).shown();
+    Text what =
         input.subresource().isEmpty()
-            ? place(input).shown()
-            : "%s of %s".formatted(input.subresource(), place(input).shown());
+            ? Text.literal(shown)
+            : Text.of("object.subresource", input.subresource(), shown);
     if (plan.fields().isEmpty()) {
       boolean ours = Resumed.noted(attempt.call(), uid).isPresent();
       return Prepared.nothing(
-              plan.facts(),
-              List.of(what + " is so already; nothing changes"),
-              output(ours, found, found),
-              ours)
+              plan.facts(), List.of(Text.of("apply.same", what)), output(ours, found, found), ours)
           .afterLoss(Resumed.facts(attempt.call(), PatchObject.UID, uid));
     }
     return Prepared.change(
         plan.facts(),
-        Effects.of(List.of("changes " + what + ":"), plan.fields()),
+        Effects.of(List.of(Text.of("apply.changes", what)), Effects.data(plan.fields())),
         () -> {
-          attempt.progress(Map.of("uid", uid, "line", "changes " + place(input).shown()));
+          attempt.progress(Map.of("uid", uid, "line", "changes " + shown));
           return output(
               true, found, plan.object().merge(found, input.patch(), input.subresource()));
         });

@@ -15,6 +15,7 @@ import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.NodeFields;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -41,7 +42,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
       String node = noted.map(hint -> Tree.text(hint, NODE)).orElse("");
       return Prepared.nothing(
               approvalFacts(input, Optional.empty()),
-              List.of("changes nothing: no pod of that name has the UID " + input.uid()),
+              List.of(Text.of("nothing", Text.of("pod.other", input.uid()))),
               new Output(noted.isPresent(), node, List.of()),
               noted.isPresent())
           .afterLoss(Resumed.approved(attempt.call()));
@@ -49,17 +50,12 @@ public record ForceDeletePodHand(KubernetesClients clients)
     String node = node(pod.get());
     Optional<GenericKubernetesResource> machine = machine(node, attempt);
     refuseWhereItMayRun(input, node, machine);
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "forgets pod %s/%s at once; if its machine still runs, it writes on beside its successor"
-            .formatted(input.namespace(), input.pod()));
-    effects.add(
-        machine.isPresent()
-            ? "node %s does not say that it is ready".formatted(node)
-            : "the cluster has no node \"%s\"".formatted(node));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("pod.forgets", input.namespace() + "/" + input.pod()));
+    effects.add(machine.isPresent() ? Text.of("pod.quiet", node) : Text.of("pod.nodeless", node));
     if (!finalizers(pod.get()).isEmpty()) {
       effects.add(
-          "finalizers hold it: " + String.join(", ", AnswerLimits.some(finalizers(pod.get()))));
+          Text.of("finalizers", String.join(", ", AnswerLimits.some(finalizers(pod.get())))));
     }
     return Prepared.inSteps(
         approvalFacts(input, machine), () -> effects, () -> forget(input, place, node, attempt));
@@ -74,7 +70,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
             NODE,
             node,
             "line",
-            "forgets pod %s/%s".formatted(input.namespace(), input.pod())));
+            "force-deletes pod %s/%s".formatted(input.namespace(), input.pod())));
     boolean changed = place.deleteAnyVersion(input.uid(), "Background", Optional.of(0L));
     List<String> finalizers =
         ofThatUid(input, place.find())
@@ -88,7 +84,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
     if (machine.filter(NodeFields::ready).isPresent()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          ("pod \"%s/%s\" is not forgotten: its node \"%s\" says that it is ready, so that the pod may"
+          ("pod \"%s/%s\" is not force-deleted: its node \"%s\" says that it is ready, so that the pod may"
                   + " run; delete it with kubernetes.delete, or stop the machine before")
               .formatted(input.namespace(), input.pod(), node));
     }

@@ -3,6 +3,7 @@ package dev.tasuki.kubernetes.pod;
 import dev.tasuki.kubernetes.read.Listing;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.LabelSelectors;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,7 +29,7 @@ final class OpenPolicies {
    * @param own name of the quarantine's own policy
    * @param labels that a pod in quarantine has
    */
-  static List<String> warnings(
+  static List<Text> warnings(
       KubernetesClient client, String namespace, String own, Map<String, String> labels) {
     List<NetworkPolicy> all;
     try {
@@ -38,9 +39,7 @@ final class OpenPolicies {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }
-      return List.of(
-          "NOBODY KNOWS WHETHER OTHER NETWORK POLICIES LEAVE THESE PODS CONNECTED: who reads this"
-              + " cluster may not list them");
+      return List.of(Text.of("quarantine.policies-unknown"));
     }
     List<String> open =
         all.stream()
@@ -54,14 +53,13 @@ final class OpenPolicies {
       return List.of();
     }
     return List.of(
-        "THESE PODS STAY CONNECTED by %d other network policies, which allow traffic of every pod here: %s%s; narrow those first, or isolate the node"
-            .formatted(
-                open.size(),
-                open.stream()
-                    .limit(SHOWN)
-                    .map(AnswerLimits::text)
-                    .collect(Collectors.joining(", ")),
-                open.size() > SHOWN ? ", …" : ""));
+        Text.of(
+            "quarantine.policies-open",
+            open.size(),
+            open.stream()
+                .limit(SHOWN)
+                .map(AnswerLimits::text)
+                .collect(Collectors.joining(", ", "", open.size() > SHOWN ? ", …" : ""))));
   }
 
   private static boolean allows(NetworkPolicySpec spec) {

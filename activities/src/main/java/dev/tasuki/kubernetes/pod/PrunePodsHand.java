@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.PrunePods.Input;
 import dev.tasuki.catalogue.kubernetes.PrunePods.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.ProtectedObjects;
@@ -17,6 +18,7 @@ import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.PodFields;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -55,17 +57,14 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
         .afterLoss(Map.of(PrunePods.PODS, Resumed.atMost(attempt.call(), PrunePods.PODS, names)));
   }
 
-  private static List<String> effects(Input input, List<Pod> pods) {
-    List<String> effects = new ArrayList<>();
+  private static List<Text> effects(Input input, List<Pod> pods) {
+    List<Text> effects = new ArrayList<>();
     effects.add(
         pods.size() == 1
-            ? "deletes 1 pod of namespace %s that has ended".formatted(input.namespace())
-            : "deletes %d pods of namespace %s that have ended"
-                .formatted(pods.size(), input.namespace()));
-    pods.stream().limit(SHOWN).map(PrunePodsHand::shown).forEach(effects::add);
-    if (pods.size() > SHOWN) {
-      effects.add("and %d more".formatted(pods.size() - SHOWN));
-    }
+            ? Text.of("pods.deletes.one", input.namespace())
+            : Text.of("pods.deletes", pods.size(), input.namespace()));
+    effects.addAll(
+        Effects.first(SHOWN, pods.stream().map(pod -> Text.literal(shown(pod))).toList()));
     return effects;
   }
 

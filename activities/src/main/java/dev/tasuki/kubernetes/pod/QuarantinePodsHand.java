@@ -13,6 +13,7 @@ import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -52,25 +53,23 @@ public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHan
         });
   }
 
-  private List<String> effects(
+  private List<Text> effects(
       Input input,
       Quarantine quarantine,
       SortedMap<String, GenericKubernetesResource> there,
       Attempt attempt) {
-    List<String> effects =
+    List<Text> effects =
         new ArrayList<>(
             OpenPolicies.warnings(
                 clients.reading(attempt.call()),
                 input.namespace(),
                 quarantine.policyName(),
                 Map.of(QuarantinePods.LABEL, input.incident())));
-    effects.add(
-        "NetworkPolicy %s allows nothing to and from these pods, where the cluster's network enforces policies; open connections may go on"
-            .formatted(quarantine.policyName()));
+    effects.add(Text.of("quarantine.policy", quarantine.policyName()));
     there.forEach((name, pod) -> effects.add(effect(name, pod, quarantine)));
     quarantine.names().stream()
         .filter(name -> !there.containsKey(name))
-        .forEach(name -> effects.add("pod %s is not there".formatted(name)));
+        .forEach(name -> effects.add(Text.of("quarantine.absent", name)));
     return effects;
   }
 
@@ -132,18 +131,16 @@ public record QuarantinePodsHand(KubernetesClients clients) implements ObjectHan
     }
   }
 
-  private static String effect(String name, GenericKubernetesResource pod, Quarantine quarantine) {
+  private static Text effect(String name, GenericKubernetesResource pod, Quarantine quarantine) {
     if (quarantine.holds(pod)) {
-      return "pod %s is in this quarantine already".formatted(name);
+      return Text.of("quarantine.already", name);
     }
     String owner = Metadata.ownerOf(pod.getMetadata());
-    return "pod %s loses its labels %s%s%s"
-        .formatted(
-            name,
-            AnswerLimits.text(quarantine.labels(pod).toString()),
-            owner.isEmpty() ? "" : ", and %s makes another one".formatted(AnswerLimits.text(owner)),
-            Tree.yes(pod, "spec", "hostNetwork")
-                ? "; IT IS ON ITS NODE'S NETWORK, WHERE NO POLICY HOLDS: isolate the node"
-                : "");
+    String labels = AnswerLimits.text(quarantine.labels(pod).toString());
+    Text loses =
+        owner.isEmpty()
+            ? Text.of("quarantine.labels", name, labels)
+            : Text.of("quarantine.another", name, labels, AnswerLimits.text(owner));
+    return Tree.yes(pod, "spec", "hostNetwork") ? Text.of("quarantine.host-network", loses) : loses;
   }
 }

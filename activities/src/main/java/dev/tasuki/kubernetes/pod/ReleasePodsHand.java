@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.read.Listing;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,16 +46,17 @@ public record ReleasePodsHand(KubernetesClients clients) implements ObjectHand<I
             .rehearseMerge(pod, quarantine.releasing(pod), "");
   }
 
-  private static List<String> effects(Quarantine quarantine, List<GenericKubernetesResource> held) {
+  private static List<Text> effects(Quarantine quarantine, List<GenericKubernetesResource> held) {
     return held.isEmpty()
-        ? List.of("changes nothing: none of these pods is in this quarantine")
+        ? List.of(Text.of("nothing", Text.of("quarantine.none")))
         : held.stream().map(pod -> effect(quarantine, pod)).toList();
   }
 
-  private static String effect(Quarantine quarantine, GenericKubernetesResource pod) {
-    return "pod %s is connected again, with the labels %s; what selects them takes it back"
-        .formatted(
-            pod.getMetadata().getName(), AnswerLimits.text(quarantine.labels(pod).toString()));
+  private static Text effect(Quarantine quarantine, GenericKubernetesResource pod) {
+    return Text.of(
+        "quarantine.released",
+        pod.getMetadata().getName(),
+        AnswerLimits.text(quarantine.labels(pod).toString()));
   }
 
   private Outcome<Output> release(

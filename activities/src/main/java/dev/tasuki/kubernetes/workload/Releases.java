@@ -8,6 +8,7 @@ import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.kubernetes.view.Tree;
 import dev.tasuki.kubernetes.workload.Revisions.Revision;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +52,7 @@ final class Releases {
             .toList(),
         Templates.differences(before, template).stream()
             .limit(10)
+            .map(Text::english)
             .map(Masks::over)
             .map(AnswerLimits::text)
             .toList(),

@@ -3,11 +3,13 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.Rollout;
 import dev.tasuki.json.Json;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.object.RunMark;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record RolloutChange(
     Map<String, Object> patch,
     SortedMap<String, Object> facts,
-    List<String> effects,
+    List<Text> effects,
     boolean ours,
     String because,
     long revision) {
@@ -69,9 +71,12 @@ record RolloutChange(
         uid(read),
         List.of(
             Workloads.wanted(read) == 1
-                ? "replaces the only pod of %s, %s".formatted(place.shown(), Workloads.manner(read))
-                : "replaces the %d pods of %s, %s"
-                    .formatted(Workloads.wanted(read), place.shown(), Workloads.manner(read))),
+                ? Text.of("rollout.restart.one", place.shown(), Workloads.manner(read))
+                : Text.of(
+                    "rollout.restart",
+                    Workloads.wanted(read),
+                    place.shown(),
+                    Workloads.manner(read))),
         false,
         "",
         0);
@@ -97,25 +102,21 @@ record RolloutChange(
     SortedMap<String, Object> present = Templates.asAskedFor(Workloads.template(read));
     SortedMap<String, @Nullable Object> template = Templates.patch(present, wanted.template());
     if (template.isEmpty()) {
-      String because = "its template is that of revision %d already".formatted(wanted.number());
-      return new RolloutChange(Map.of(), facts, List.of(because), false, because, wanted.number());
+      Text because = Text.of("rollout.same", wanted.number());
+      return new RolloutChange(
+          Map.of(), facts, List.of(because), false, because.english(), wanted.number());
     }
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
         Workloads.wanted(read) == 1
-            ? "brings the template of revision %d back and replaces the only pod of %s, %s"
-                .formatted(wanted.number(), place.shown(), Workloads.manner(read))
-            : "brings the template of revision %d back and replaces the %d pods of %s, %s"
-                .formatted(
-                    wanted.number(),
-                    Workloads.wanted(read),
-                    place.shown(),
-                    Workloads.manner(read)));
-    List<String> differences = Templates.differences(present, wanted.template());
-    effects.addAll(differences.stream().limit(LINES).toList());
-    if (differences.size() > LINES) {
-      effects.add("and %d differences more".formatted(differences.size() - LINES));
-    }
+            ? Text.of("rollout.undo.one", wanted.number(), place.shown(), Workloads.manner(read))
+            : Text.of(
+                "rollout.undo",
+                wanted.number(),
+                Workloads.wanted(read),
+                place.shown(),
+                Workloads.manner(read)));
+    effects.addAll(Effects.first(LINES, Templates.differences(present, wanted.template())));
     return new RolloutChange(
         Map.of(
             "metadata",
@@ -138,15 +139,12 @@ record RolloutChange(
         return done(read, attempt, 0);
       }
       return nothing(
-          read,
-          by.isEmpty()
-              ? "it is paused already, by nobody that Tasuki knows"
-              : "it is paused already, by " + by);
+          read, by.isEmpty() ? Text.of("progress.rollout.paused") : Text.of("rollout.paused", by));
     }
     return new RolloutChange(
         Map.of("metadata", annotation(Rollout.PAUSED_BY, mark), "spec", Map.of("paused", true)),
         uid(read),
-        List.of("changes of %s's template wait until it is resumed".formatted(place.shown())),
+        List.of(Text.of("rollout.pause", place.shown())),
         false,
         "",
         0);
@@ -155,19 +153,18 @@ record RolloutChange(
   private static RolloutChange resume(
       ObjectPlace place, GenericKubernetesResource read, Attempt attempt) {
     if (!paused(read)) {
-      return nothing(read, "it is not paused");
+      return nothing(read, Text.of("rollout.running"));
     }
     String by = Metadata.annotation(read, Rollout.PAUSED_BY);
     if (!by.equals(RunMark.of(attempt.call().run()))) {
-      return nothing(
-          read, by.isEmpty() ? "it was not a run that paused it" : "it was paused by " + by);
+      return nothing(read, by.isEmpty() ? Text.of("paused.not-by-run") : Text.of("paused.by", by));
     }
     SortedMap<String, @Nullable Object> spec = new TreeMap<>();
     spec.put("paused", null);
     return new RolloutChange(
         Map.of("metadata", annotation(Rollout.PAUSED_BY, null), "spec", spec),
         uid(read),
-        List.of("%s rolls out what waited".formatted(place.shown())),
+        List.of(Text.of("rollout.resume", place.shown())),
         false,
         "",
         0);
@@ -196,15 +193,15 @@ record RolloutChange(
     return new RolloutChange(
         Map.of(),
         Resumed.facts(attempt.call(), Rollout.UID, read.getMetadata().getUid()),
-        List.of("this step has done it already"),
+        List.of(Text.of("rollout.done")),
         true,
         "",
         revision);
   }
 
-  private static RolloutChange nothing(GenericKubernetesResource read, String because) {
+  private static RolloutChange nothing(GenericKubernetesResource read, Text because) {
     return new RolloutChange(
-        Map.of(), uid(read), List.of("changes nothing: " + because), false, because, 0);
+        Map.of(), uid(read), List.of(Text.of("nothing", because)), false, because.english(), 0);
   }
 
   private static SortedMap<String, Object> uid(GenericKubernetesResource read) {

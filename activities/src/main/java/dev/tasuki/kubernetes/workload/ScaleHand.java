@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -40,31 +41,26 @@ public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, 
       boolean ours = before.isPresent();
       return Prepared.nothing(
               facts(read, scaledBy),
-              effects("changes nothing: it has %d replicas already".formatted(now), scaledBy),
+              effects(Text.of("nothing", Text.of("replicas.already", now)), scaledBy),
               output(ours, before.orElse(now), scaledBy, read, read),
               ours)
           .afterLoss(Resumed.facts(attempt.call(), Scale.UID, uid));
     }
     refuseOther(input, now);
-    String effect = effect(input, now);
+    Text effect = effect(input, now);
     return Prepared.change(
             facts(read, scaledBy),
             effects(effect, scaledBy),
             () -> {
-              attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect));
+              attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect.english()));
               GenericKubernetesResource after = workload.merge(whole, patch(input), "scale");
               return output(true, now, scaledBy, read, after);
             })
         .rehearsedBy(() -> workload.rehearseMerge(whole, patch(input), "scale"));
   }
 
-  private static List<String> effects(String effect, String scaledBy) {
-    return scaledBy.isEmpty()
-        ? List.of(effect)
-        : List.of(
-            effect,
-            "%s scales it by itself and will change it again; pause that before"
-                .formatted(scaledBy));
+  private static List<Text> effects(Text effect, String scaledBy) {
+    return scaledBy.isEmpty() ? List.of(effect) : List.of(effect, Text.of("scaler", scaledBy));
   }
 
   private static SortedMap<String, Object> facts(GenericKubernetesResource read, String scaledBy) {
@@ -77,13 +73,12 @@ public record ScaleHand(KubernetesClients clients) implements ObjectHand<Input, 
     return facts;
   }
 
-  private String effect(Input input, long now) {
-    return "%s from %d to %d replicas%s"
-        .formatted(
-            place(input).shown(),
-            now,
-            input.replicas(),
-            input.replicas() == 0 ? ": nothing of it runs any more" : "");
+  private Text effect(Input input, long now) {
+    return Text.of(
+        input.replicas() == 0 ? "replicas.none" : "replicas",
+        place(input).shown(),
+        now,
+        input.replicas());
   }
 
   private static Map<String, Object> patch(Input input) {

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.kubernetes.SetResources.Input;
 import dev.tasuki.catalogue.kubernetes.SetResources.Output;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.kubernetes.object.Effects;
 import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
@@ -15,6 +16,7 @@ import dev.tasuki.kubernetes.object.Resumed;
 import dev.tasuki.kubernetes.read.Listing;
 import dev.tasuki.kubernetes.view.PodFields;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -38,13 +40,12 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
     // Noted before the first change: some pods may have what is wanted when it is read again.
     Optional<Map<String, Object>> earlier =
         Optional.of(attempt.lastProgress()).filter(noted -> seen.uid().equals(noted.get("uid")));
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
-        seen.toChange().isEmpty() ? "changes nothing: it has these already" : seen.effect());
-    seen.toChange().stream().limit(SHOWN).map(Holder::shown).forEach(effects::add);
-    if (seen.toChange().size() > SHOWN) {
-      effects.add("and %d pods more".formatted(seen.toChange().size() - SHOWN));
-    }
+        seen.toChange().isEmpty()
+            ? Text.of("nothing", Text.of("resources.already"))
+            : seen.effect());
+    effects.addAll(Effects.first(SHOWN, seen.toChange().stream().map(Holder::shown).toList()));
     if (seen.toChange().isEmpty() && earlier.isEmpty()) {
       Output output = output(false, input, seen, seen.before(), seen.version());
       return Prepared.nothing(seen.facts(attempt), effects, output, false);
@@ -52,7 +53,13 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
     Map<String, Object> noted =
         earlier.orElseGet(
             () ->
-                Map.of("uid", seen.uid(), BEFORE, seen.before().amounts(), "line", seen.effect()));
+                Map.of(
+                    "uid",
+                    seen.uid(),
+                    BEFORE,
+                    seen.before().amounts(),
+                    "line",
+                    seen.effect().english()));
     return Prepared.change(seen.facts(attempt), effects, () -> send(input, seen, noted, attempt))
         .rehearsedBy(() -> seen.toChange().forEach(Holder::rehearse));
   }
@@ -101,8 +108,8 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
       var _ = object.rehearseMergeByName(read, patch, subresource);
     }
 
-    String shown() {
-      return "%s has %s".formatted(name, now.shown());
+    Text shown() {
+      return Text.of("fact.resources", name, now.shown());
     }
   }
 
@@ -113,10 +120,10 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
    * @param before of the template, or of the first pod
    */
   private record Seen(
-      String uid, String version, ContainerResources before, List<Holder> toChange, String effect) {
+      String uid, String version, ContainerResources before, List<Holder> toChange, Text effect) {
     /** What has what is wanted is no difference: a lost attempt may have given it. */
     SortedMap<String, Object> facts(Attempt attempt) {
-      List<String> holders = toChange.stream().map(Holder::shown).toList();
+      List<String> holders = toChange.stream().map(holder -> holder.shown().english()).toList();
       SortedMap<String, Object> facts = new TreeMap<>();
       facts.put(SetResources.UID, uid);
       facts.put(
@@ -146,16 +153,19 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
           ofTemplate,
           ofTemplate.meet(wanted) ? List.of() : List.of(holder),
           Workloads.wanted(read) == 1
-              ? "container %s gets %s, and the only pod of %s is replaced, %s"
-                  .formatted(
-                      input.container(), wanted.shown(), place.shown(), Workloads.manner(read))
-              : "container %s gets %s, and the %d pods of %s are replaced, %s"
-                  .formatted(
-                      input.container(),
-                      wanted.shown(),
-                      Workloads.wanted(read),
-                      place.shown(),
-                      Workloads.manner(read)));
+              ? Text.of(
+                  "resources.rollout.one",
+                  input.container(),
+                  wanted.shown(),
+                  place.shown(),
+                  Workloads.manner(read))
+              : Text.of(
+                  "resources.rollout",
+                  input.container(),
+                  wanted.shown(),
+                  Workloads.wanted(read),
+                  place.shown(),
+                  Workloads.manner(read)));
     }
     List<Holder> pods = pods(input, read, wanted, attempt);
     return new Seen(
@@ -163,8 +173,7 @@ public record SetResourcesHand(KubernetesClients clients) implements ObjectHand<
         version,
         pods.isEmpty() ? ofTemplate : pods.getFirst().now(),
         pods.stream().filter(pod -> !pod.now().meet(wanted)).toList(),
-        "container %s gets %s in the running pods of %s until its next rollout"
-            .formatted(input.container(), wanted.shown(), place.shown()));
+        Text.of("resources.running", input.container(), wanted.shown(), place.shown()));
   }
 
   /** Its pods that run, by name. */

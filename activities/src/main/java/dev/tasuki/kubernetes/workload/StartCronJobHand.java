@@ -11,6 +11,7 @@ import dev.tasuki.kubernetes.object.ObjectHand;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.object.OneObject;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.time.Duration;
 import java.util.List;
@@ -46,14 +47,14 @@ public record StartCronJobHand(KubernetesClients clients) implements ObjectHand<
           attempt.call().token().equals(there.get().getMetadata().getAnnotations().get(TOKEN));
       return Prepared.nothing(
           facts,
-          List.of("Job %s exists already; nothing is started".formatted(shown)),
+          List.of(Text.of("cronjob.exists", shown)),
           new Output(ours, there.get().getMetadata().getUid()),
           ours);
     }
     Map<String, Object> manifest = manifest(input, template, attempt.call().token());
     return Prepared.change(
             facts,
-            List.of("starts Job %s from CronJob %s".formatted(shown, input.cronJob())),
+            List.of(Text.of("cronjob.starts", shown, input.cronJob())),
             () -> new Output(true, job.create(manifest).getMetadata().getUid()))
         .rehearsedBy(() -> job.rehearseCreate(manifest));
   }

@@ -3,6 +3,7 @@ package dev.tasuki.kubernetes.workload;
 import dev.tasuki.json.Json;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,23 +77,23 @@ final class Templates {
   }
 
   /** What differs, for people; values of the environment are not told. */
-  static List<String> differences(SortedMap<String, Object> from, SortedMap<String, Object> to) {
-    List<String> lines = new ArrayList<>();
+  static List<Text> differences(SortedMap<String, Object> from, SortedMap<String, Object> to) {
+    List<Text> lines = new ArrayList<>();
     differences("", from, to, lines);
     return lines;
   }
 
   private static void differences(
-      String path, @Nullable Object from, @Nullable Object to, List<String> lines) {
+      String path, @Nullable Object from, @Nullable Object to, List<Text> lines) {
     if (same(from, to)) {
       return;
     }
     SortedMap<String, Object> before = named(from);
     SortedMap<String, Object> after = named(to);
     if (path.endsWith("env") || path.endsWith("envFrom")) {
-      lines.add(path + " differs");
+      lines.add(Text.of("template.differs", path));
     } else if (before.isEmpty() || after.isEmpty()) {
-      lines.add("%s: %s → %s".formatted(path, shown(from), shown(to)));
+      lines.add(Text.join(": ", path, Text.join(" → ", shown(from), shown(to))));
     } else {
       for (String key : keys(before, after)) {
         differences(
@@ -129,14 +130,14 @@ final class Templates {
     return Json.write(one).equals(Json.write(other));
   }
 
-  private static String shown(@Nullable Object value) {
+  private static Text shown(@Nullable Object value) {
     return switch (value) {
-      case null -> "nothing";
-      case String text -> FlatFields.text(text, SHOWN);
+      case null -> Text.of("template.nothing");
+      case String text -> Text.literal(FlatFields.text(text, SHOWN));
       // It may hold a container with its environment.
-      case Map<?, ?> map -> map.size() + " fields";
-      case List<?> list -> list.size() + " entries";
-      case Object other -> FlatFields.text(String.valueOf(other), SHOWN);
+      case Map<?, ?> map -> Text.of("template.fields", map.size());
+      case List<?> list -> Text.of("template.entries", list.size());
+      case Object other -> Text.literal(FlatFields.text(String.valueOf(other), SHOWN));
     };
   }
 }

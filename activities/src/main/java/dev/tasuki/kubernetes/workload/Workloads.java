@@ -5,6 +5,7 @@ import dev.tasuki.kubernetes.object.Kinds;
 import dev.tasuki.kubernetes.object.ObjectPlace;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -57,14 +58,14 @@ final class Workloads {
   }
 
   /** How its pods are replaced when its template changes. */
-  static String manner(GenericKubernetesResource workload) {
+  static Text manner(GenericKubernetesResource workload) {
     String type =
         Tree.text(workload, "spec", "strategy", "type")
             + Tree.text(workload, "spec", "updateStrategy", "type");
     return switch (type) {
-      case "OnDelete" -> "each when somebody deletes it (OnDelete)";
-      case "Recreate" -> "all at once (Recreate)";
-      default -> "a few at a time";
+      case "OnDelete" -> Text.of("each-when-somebody");
+      case "Recreate" -> Text.of("all-at-once");
+      default -> Text.of("few-at-time");
     };
   }
 }

@@ -186,6 +186,6 @@ class WorkloadHandsIT {
             () ->
                 hands.act(
                     AccessReview.CONTRACT, new AccessReview.Input(List.of("delete nodes; rm -rf"))))
-        .hasMessageContaining("is no question");
+        .hasMessageContaining("is not an access check");
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.procedure.GrowVolume;
 import dev.tasuki.catalogue.aws.procedure.GrowVolume.Input;
 import dev.tasuki.catalogue.aws.procedure.GrowVolume.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.Comparator;
@@ -84,11 +85,8 @@ public final class GrowVolumeHand extends AwsHand<Input, Output> {
     VolumeCapacity wanted = present.atLeast(asked);
     Optional<AwsCall> modify =
         made ? Optional.empty() : Optional.of(step.plan(request(input, present)));
-    String effect =
-        made
-            ? AwsStep.already(id)
-            : "volume %s grows from %s to %s; its size can never shrink"
-                .formatted(id, present.text(), wanted.text());
+    Text effect =
+        made ? AwsStep.already(id) : Text.of("volume.grows", id, present.text(), wanted.text());
     return Prepared.inSteps(
         Map.of(GrowVolume.CAPACITY, before.text(), GrowVolume.TYPE, volume.text("volumeType")),
         () -> List.of(effect),

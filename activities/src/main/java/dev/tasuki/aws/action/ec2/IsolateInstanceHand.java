@@ -11,6 +11,7 @@ import dev.tasuki.aws.call.AwsError;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Input;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -107,25 +108,21 @@ public final class IsolateInstanceHand extends AwsHand<Input, Output> {
     return now.stream().allMatch(InstanceInterface::isolated);
   }
 
-  private static List<String> effects(
-      Input input, AwsAnswer instance, List<InstanceInterface> left) {
+  private static List<Text> effects(Input input, AwsAnswer instance, List<InstanceInterface> left) {
     if (left.isEmpty()) {
       return List.of(AwsStep.already(input.instanceId()));
     }
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     effects.add(
         input.cutConnections()
-            ? "first all traffic from and to anywhere is allowed for some seconds, or longer if the step is interrupted then"
-            : "connections that are open now stay open");
+            ? Text.of("isolate.opens-first")
+            : Text.of("isolate.connections-stay"));
     if (AwsTags.read(instance, "tags").containsKey("aws:autoscaling:groupName")) {
-      effects.add(
-          "its Auto Scaling group may terminate it as unhealthy, unless it is detached or in standby");
+      effects.add(Text.of("isolate.auto-scaling"));
     }
     left.forEach(
         one ->
-            effects.add(
-                "interface %s loses the security groups %s, and is cut off"
-                    .formatted(one.id(), String.join(", ", one.groups()))));
+            effects.add(Text.of("isolate.interface", one.id(), String.join(", ", one.groups()))));
     return effects;
   }
 }

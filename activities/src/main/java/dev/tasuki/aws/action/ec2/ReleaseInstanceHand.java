@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
 import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
 import dev.tasuki.catalogue.aws.procedure.ReleaseInstance.Input;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ public final class ReleaseInstanceHand extends AwsHand<Input, Output> {
   @Override
   protected Prepared<Output> prepare(Input input, AwsStep step) {
     List<InstanceInterface> all = InstanceInterface.of(input.instanceId(), step);
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     List<AwsCall> moves = new ArrayList<>();
     for (InstanceInterface one :
         all.stream().filter(InstanceInterface::inIsolationGroup).toList()) {
@@ -35,9 +36,7 @@ public final class ReleaseInstanceHand extends AwsHand<Input, Output> {
                 .formatted(one.id()));
       }
       moves.add(step.plan(one.moveTo(one.saved())));
-      effects.add(
-          "interface %s gets the security groups %s back"
-              .formatted(one.id(), String.join(", ", one.saved())));
+      effects.add(Text.of("isolate.released", one.id(), String.join(", ", one.saved())));
     }
     Map<String, List<String>> groups = InstanceInterface.usualGroups(all);
     return Prepared.inSteps(

@@ -10,6 +10,7 @@ import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet.Input;
 import dev.tasuki.catalogue.aws.procedure.SnapshotSet.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -54,11 +55,10 @@ public final class SnapshotSetHand extends AwsHand<Input, Output> {
     }
     Optional<AwsCall> create =
         earlier.isEmpty() ? Optional.of(step.plan(request(input, step))) : Optional.empty();
-    List<String> effects = new ArrayList<>();
-    effects.add("takes snapshots of the volumes %s".formatted(String.join(", ", volumes)));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("snapshots.takes", String.join(", ", volumes)));
     if (input.lockDays() > 0) {
-      effects.add(
-          "the snapshots are locked against deletion for %d days".formatted(input.lockDays()));
+      effects.add(Text.of("snapshots.locked", input.lockDays()));
     }
     return Prepared.change(
         Map.of(SnapshotSet.VOLUMES, volumes),

@@ -6,6 +6,7 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
+import dev.tasuki.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ record EksUpdate(
     String wanted) {
   private static final String STATUS = "update.status";
 
-  Prepared<Output> by(AwsCall request, List<String> warnings, Duration within) {
+  Prepared<Output> by(AwsCall request, List<Text> warnings, Duration within) {
     String status = resource.text("status");
     // A resource can show the new version while its update runs, and after that has failed.
     boolean done = reached && !status.equals("UPDATE_FAILED");
@@ -62,7 +63,7 @@ record EksUpdate(
           facts, List.of(AwsStep.already(name)), new Output(false, before, ""), false);
     }
     AwsCall start = step.plan(request.with("clientRequestToken", step.call().token()));
-    String effect = "EKS updates %s from version %s to %s".formatted(name, present, wanted);
+    Text effect = Text.of("eks.updates", name, present, wanted);
     return Prepared.change(
         facts,
         Stream.concat(Stream.of(effect), warnings.stream()).toList(),

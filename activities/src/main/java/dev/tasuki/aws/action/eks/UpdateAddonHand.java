@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.UpdateAddon.Input;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
@@ -51,9 +52,7 @@ public final class UpdateAddonHand extends AwsHand<Input, Output> {
             AwsCall.of("eks", "UpdateAddon", named)
                 .with("addonVersion", input.version())
                 .with("resolveConflicts", input.overwrite() ? "OVERWRITE" : "PRESERVE"),
-            input.overwrite()
-                ? List.of("fields that were changed in the cluster are overwritten")
-                : List.of(),
+            input.overwrite() ? List.of(Text.of("eks.addon.overwrites")) : List.of(),
             input.within());
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Input;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class UpdateClusterHand extends AwsHand<Input, Output> {
             AwsCall.of("eks", "UpdateClusterVersion", place)
                 .with("version", input.version())
                 .with("force", input.force()),
-            input.force() ? List.of("readiness checks that fail do not stop it") : List.of(),
+            input.force() ? List.of(Text.of("eks.cluster.forced")) : List.of(),
             input.within());
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
 import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup.Input;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,10 +31,7 @@ public final class UpdateNodegroupHand extends AwsHand<Input, Output> {
     params.putAll(Map.of("version", input.version(), "force", input.force()));
     input.releaseVersion().ifPresent(release -> params.put("releaseVersion", release));
     long nodes = group.number("scalingConfig.desiredSize");
-    String warning =
-        input.force()
-            ? "its %d nodes are replaced, even against disruption budgets".formatted(nodes)
-            : "its %d nodes are drained and replaced".formatted(nodes);
+    Text warning = Text.of(input.force() ? "eks.nodes.forced" : "eks.nodes.drained", nodes);
     return new EksUpdate(
             step,
             input.nodegroup(),

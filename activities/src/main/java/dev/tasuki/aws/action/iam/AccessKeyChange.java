@@ -5,6 +5,7 @@ import dev.tasuki.aws.action.AwsStep;
 import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +55,10 @@ final class AccessKeyChange {
     return Prepared.change(
         facts,
         List.of(
-            "access key %s of user %s becomes %s".formatted(key, user, wanted),
+            Text.of("access-key.becomes", key, user, wanted),
             date.isEmpty()
-                ? "the key was never used"
-                : "the key was last used at %s with %s".formatted(date, service)),
+                ? Text.of("access-key.unused")
+                : Text.of("access-key.used", date, service)),
         () -> {
           step.change(update);
           return output.of(true, lastUsed, service);

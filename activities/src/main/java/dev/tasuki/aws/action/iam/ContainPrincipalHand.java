@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.ContainPrincipal;
 import dev.tasuki.catalogue.aws.ContainPrincipal.Input;
 import dev.tasuki.catalogue.aws.ContainPrincipal.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.net.URLDecoder;
@@ -44,7 +45,7 @@ public final class ContainPrincipalHand extends AwsHand<Input, Output> {
     if (principal.contained() && suffices(step.read(principal.onPolicy("Get")), sessions)) {
       return Prepared.nothing(
           principal.facts(),
-          List.of("policy %s is there already, and stays as it is".formatted(principal.policy())),
+          List.of(Text.of("principal.contained", principal.policy())),
           new Output(step.sent(), principal.policy(), others),
           step.sent());
     }
@@ -54,12 +55,7 @@ public final class ContainPrincipalHand extends AwsHand<Input, Output> {
         step.plan(
             principal.onPolicy("Put").with("policyDocument", Json.write(denial(issuedBefore))),
             input::principal);
-    String effect =
-        sessions
-            ? "denies everything to the present sessions of %s; new sessions work"
-                .formatted(input.principal())
-            : "denies everything to %s, and so to every workload that uses it"
-                .formatted(input.principal());
+    Text effect = Text.of(sessions ? "principal.sessions" : "principal.all", input.principal());
     return Prepared.change(
         principal.facts(),
         List.of(effect),

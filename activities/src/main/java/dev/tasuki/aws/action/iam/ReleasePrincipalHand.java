@@ -7,6 +7,7 @@ import dev.tasuki.aws.action.AwsSteps;
 import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Input;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Output;
+import dev.tasuki.message.Text;
 import java.util.List;
 
 /** Deletes the policy that contains a user or role for one incident. */
@@ -29,9 +30,7 @@ public final class ReleasePrincipalHand extends AwsHand<Input, Output> {
     AwsCall delete = step.plan(principal.onPolicy("Delete"), input::principal);
     return Prepared.change(
         principal.facts(),
-        List.of(
-            "whoever has %s is no longer held back by policy %s"
-                .formatted(input.principal(), principal.policy())),
+        List.of(Text.of("principal.released", input.principal(), principal.policy())),
         () -> {
           step.tryChange(delete, "NoSuchEntity");
           return new Output(true);

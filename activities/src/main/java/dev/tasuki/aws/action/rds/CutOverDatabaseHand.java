@@ -8,6 +8,7 @@ import dev.tasuki.aws.call.AwsAnswer;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase.Input;
 import dev.tasuki.catalogue.aws.procedure.CutOverDatabase.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public final class CutOverDatabaseHand extends AwsHand<Input, Output> {
           "a cut-over needs the databases \"%s\" and \"%s\" and the free name \"%s\", but there are %s"
               .formatted(input.name(), input.replacement(), input.retired(), found.keySet()));
     }
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     if (retire) {
       if (!kind.available(incoming)) {
         throw new RunbookException(
@@ -67,10 +68,7 @@ public final class CutOverDatabaseHand extends AwsHand<Input, Output> {
       step.plan(kind.rename(input.replacement(), input.name()));
       effects.addAll(effects(incoming, input.replacement(), input.name()));
     }
-    effects.add(
-        promote
-            ? "the endpoint does not answer for some minutes, and no data is carried over"
-            : AwsStep.already(input.name()));
+    effects.add(promote ? Text.of("database.downtime") : AwsStep.already(input.name()));
     return Prepared.inSteps(
         Map.of(
             CutOverDatabase.OUTGOING,
@@ -123,15 +121,12 @@ public final class CutOverDatabaseHand extends AwsHand<Input, Output> {
         || database.find("pendingModifiedValues." + kind.identifier()).isPresent();
   }
 
-  private static List<String> effects(AwsAnswer database, String from, String to) {
+  private static List<Text> effects(AwsAnswer database, String from, String to) {
     return Stream.concat(
-            Stream.of("database %s gets the name %s".formatted(from, to)),
+            Stream.of(Text.of("database.renamed", from, to)),
             database.items("pendingModifiedValues").stream()
                 .flatMap(pending -> pending.fields().keySet().stream())
-                .map(
-                    setting ->
-                        "the pending change of %s on %s is applied with it"
-                            .formatted(setting, from)))
+                .map(setting -> Text.of("database.pending", setting, from)))
         .toList();
   }
 }

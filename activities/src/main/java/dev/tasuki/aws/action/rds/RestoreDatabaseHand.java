@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.aws.procedure.RestoreDatabase;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Instant;
@@ -65,15 +66,12 @@ public final class RestoreDatabaseHand extends AwsHand<Input, Output> {
                         .with("dbClusterIdentifier", input.name())
                         .with("tags", AwsTags.written(tags)))
             .toList();
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "new database %s gets the data of %s (%s); the source is not changed"
-            .formatted(input.name(), input.source(), point));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("database.restored", input.name(), input.source(), point));
     members.forEach(
         (name, member) ->
             effects.add(
-                "the new cluster gets instance %s of class %s"
-                    .formatted(name, member.get("dbInstanceClass"))));
+                Text.of("database.instance", name, String.valueOf(member.get("dbInstanceClass")))));
     return Prepared.change(
         Map.of(
             RestoreDatabase.SOURCE_ID,

@@ -9,6 +9,7 @@ import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Input;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Output;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -57,11 +58,11 @@ public final class ShiftTrafficHand extends AwsHand<Input, Output> {
     }
     List<Map<String, Long>> ahead = WeightSteps.after(present, input);
     List<AwsCall> batches = new ArrayList<>();
-    List<String> effects = new ArrayList<>();
+    List<Text> effects = new ArrayList<>();
     Map<String, Long> last = present;
     for (Map<String, Long> next : ahead) {
       batches.add(step.plan(batch(input, records, last, next)));
-      effects.add("the weights of %s go from %s to %s".formatted(input.name(), last, next));
+      effects.add(Text.of("weights.move", input.name(), last, next));
       last = next;
     }
     firing(input, step).map(ShiftTrafficHand::stoppedBy).ifPresent(effects::add);
@@ -145,7 +146,7 @@ public final class ShiftTrafficHand extends AwsHand<Input, Output> {
     while (true) {
       Optional<String> alarm = firing(input, step);
       if (alarm.isPresent()) {
-        throw new RunbookException(RunbookError.ASSERT_FAILED, stoppedBy(alarm.get()));
+        throw new RunbookException(RunbookError.ASSERT_FAILED, stoppedBy(alarm.get()).english());
       }
       Duration left = Duration.between(step.now(), end);
       if (!left.isPositive()) {
@@ -155,9 +156,8 @@ public final class ShiftTrafficHand extends AwsHand<Input, Output> {
     }
   }
 
-  private static String stoppedBy(String alarm) {
-    return "alarm \"%s\" fires, so the weights stay as they are now; retry goes on from there"
-        .formatted(alarm);
+  private static Text stoppedBy(String alarm) {
+    return Text.of("weights.alarm", alarm);
   }
 
   /** An alarm that does not exist would never fire, so it is an error. */

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.aws.procedure.RestoreVersions;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Output;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Instant;
@@ -135,7 +136,7 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
    * result.
    */
   Prepared<Output> prepared(
-      AwsStep step, List<String> effects, Consumer<DamagedObject> work, Consumer<Output> check) {
+      AwsStep step, List<Text> effects, Consumer<DamagedObject> work, Consumer<Output> check) {
     objects.stream()
         .findFirst()
         .ifPresent(one -> step.plan(VersionCopy.request(one, "CopyObject", one.good())));

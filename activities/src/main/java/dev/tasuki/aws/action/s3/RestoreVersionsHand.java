@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Output;
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +29,13 @@ public final class RestoreVersionsHand extends AwsHand<Input, Output> {
   @Override
   protected Prepared<Output> prepare(Input input, AwsStep step) {
     RecoveryPlan plan = RecoveryPlan.of(input, step);
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "%d objects in bucket %s get their versions of %s back; no version is deleted"
-            .formatted(plan.objects().size(), input.bucket(), input.time()));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("s3.restores", plan.objects().size(), input.bucket(), input.time()));
     plan.objects().stream()
         .limit(EXAMPLES)
-        .forEach(one -> effects.add("one of the objects is %s".formatted(one.key())));
+        .forEach(one -> effects.add(Text.of("s3.example", one.key())));
     if (plan.newer() > 0) {
-      effects.add("%d objects have no version of that time, and stay".formatted(plan.newer()));
+      effects.add(Text.of("s3.newer", plan.newer()));
     }
     return plan.prepared(
         step,

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Output;
 import dev.tasuki.catalogue.aws.procedure.RevertRestore;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
@@ -27,9 +28,7 @@ public final class RevertRestoreHand extends AwsHand<Input, Output> {
   @Override
   protected Prepared<Output> prepare(Input input, AwsStep step) {
     RecoveryPlan plan = RecoveryPlan.of(input, step);
-    String effect =
-        "up to %d objects in bucket %s are overwritten or deleted again, as before their recovery"
-            .formatted(plan.objects().size(), input.bucket());
+    Text effect = Text.of("s3.reverts", plan.objects().size(), input.bucket());
     return plan.prepared(
         step,
         List.of(effect),

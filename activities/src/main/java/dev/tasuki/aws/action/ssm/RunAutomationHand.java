@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.aws.RunAutomation.Input;
 import dev.tasuki.catalogue.aws.RunAutomation.Output;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +68,7 @@ public final class RunAutomationHand extends AwsHand<Input, Output> {
             input.parameters().isEmpty() ? bare : bare.with("parameters", input.parameters()));
     return Prepared.change(
         Map.of(RunAutomation.VERSION, version),
-        List.of(
-            "Systems Manager runs version %s of automation %s"
-                .formatted(version, input.document())),
+        List.of(Text.of("ssm.automation", version, input.document())),
         () -> {
           String id =
               SsmExecution.noted(step)

@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.aws.RunCommand.Input;
 import dev.tasuki.catalogue.aws.RunCommand.Output;
 import dev.tasuki.kubernetes.view.Masks;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.ArrayList;
@@ -63,10 +64,8 @@ public final class RunCommandHand extends AwsHand<Input, Output> {
                 .with("comment", step.call().token())
                 .with("timeoutSeconds", input.within().toSeconds())
                 .with("maxErrors", "100%"));
-    List<String> effects = new ArrayList<>();
-    effects.add(
-        "Systems Manager runs document %s on %s"
-            .formatted(input.document(), String.join(", ", online)));
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("ssm.command", input.document(), String.join(", ", online)));
     input.instanceIds().stream()
         .filter(id -> !online.contains(id))
         .forEach(id -> effects.add(unreached(id)));
@@ -106,14 +105,13 @@ public final class RunCommandHand extends AwsHand<Input, Output> {
             .toList();
     if (online.isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID, unreached(String.join(", ", input.instanceIds())));
+          RunbookError.TARGET_INVALID, unreached(String.join(", ", input.instanceIds())).english());
     }
     return online;
   }
 
-  private static String unreached(String instances) {
-    return "Systems Manager does not reach %s, so nothing runs there; check the agent and the instance profile"
-        .formatted(instances);
+  private static Text unreached(String instances) {
+    return Text.of("ssm.unreached", instances);
   }
 
   private static Optional<String> earlier(Input input, AwsStep step) {

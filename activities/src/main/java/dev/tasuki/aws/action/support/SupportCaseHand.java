@@ -10,6 +10,7 @@ import dev.tasuki.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.SupportCase;
 import dev.tasuki.catalogue.aws.SupportCase.Input;
 import dev.tasuki.catalogue.aws.SupportCase.Output;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class SupportCaseHand extends AwsHand<Input, Output> {
     if (open.isPresent()) {
       return Prepared.nothing(
           facts,
-          List.of("support case %s is open under this key already".formatted(open.get())),
+          List.of(Text.of("support.open", open.get())),
           new Output(step.sent(), open.get()),
           step.sent());
     }
@@ -57,9 +58,7 @@ public final class SupportCaseHand extends AwsHand<Input, Output> {
                 .with("categoryCode", category(input, step)));
     return Prepared.change(
         facts,
-        List.of(
-            "opens a case of severity %s with AWS Support: %s"
-                .formatted(severity, input.subject())),
+        List.of(Text.of("support.opens", severity, input.subject())),
         () -> new Output(true, step.change(create).text("caseId")));
   }
 
