@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class AlertState {
     }
   }
 
+  @TypeName("alert.AlertState.Output")
   public record Output(
       @Describe(
               value =

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
 
@@ -32,6 +33,7 @@ public final class ListSilences {
     }
   }
 
+  @TypeName("alert.ListSilences.Output")
   public record Output(
       @Describe(
               value = "The first 50.",
@@ -44,6 +46,7 @@ public final class ListSilences {
   }
 
   /** One silence. */
+  @TypeName("alert.ListSilences.Lasting")
   public record Lasting(
       @Describe(value = "Alertmanager's id of it.", example = "8f0d2d2e") @Bounds(max = "64")
           String id,

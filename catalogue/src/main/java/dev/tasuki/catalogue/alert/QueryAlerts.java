@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class QueryAlerts {
     }
   }
 
+  @TypeName("alert.QueryAlerts.Output")
   public record Output(
       @Describe(
               value = "The first 100.",
@@ -56,6 +58,7 @@ public final class QueryAlerts {
     }
   }
 
+  @TypeName("alert.QueryAlerts.Alert")
   public record Alert(
       @Describe(value = "Its label alertname.", example = "KubeNodeNotReady") @Bounds(max = "253")
           String name,

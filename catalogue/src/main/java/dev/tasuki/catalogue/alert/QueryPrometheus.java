@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -57,6 +58,7 @@ public final class QueryPrometheus {
     }
   }
 
+  @TypeName("alert.QueryPrometheus.Output")
   public record Output(
       @Describe(value = "There is a value.", example = "true") boolean found,
       @Describe(value = "The value of the first series; 0 if there is none.", example = "0.97")
@@ -76,11 +78,13 @@ public final class QueryPrometheus {
   }
 
   /** One value of a series. */
+  @TypeName("alert.QueryPrometheus.Point")
   public record Point(
       @Describe(value = "When.", example = "2026-11-22T08:00:00Z") Instant at,
       @Describe(value = "The value then.", example = "0.97") double value) {}
 
   /** One series. */
+  @TypeName("alert.QueryPrometheus.Sample")
   public record Sample(
       @Describe(value = "Its labels.", example = "{ pod: api }") @Bounds(max = "50")
           Map<String, String> labels,

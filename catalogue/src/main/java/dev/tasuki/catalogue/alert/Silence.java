@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -62,6 +63,7 @@ public final class Silence {
     }
   }
 
+  @TypeName("alert.Silence.Output")
   public record Output(
       @Describe(value = "False if it was there already and lasts long enough.", example = "true")
           boolean changed,

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code alertmanager.unsilence}: expires the silence of this run that has this key. One that is
@@ -35,6 +36,7 @@ public final class Unsilence {
           String key,
       @SameAs(AlertState.Input.class) String system) {}
 
+  @TypeName("alert.Unsilence.Output")
   public record Output(
       @Describe(value = "False if there was none to lift.", example = "true") boolean changed) {}
 }

@@ -3,9 +3,11 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.OneOf;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /** How an operation of Argo CD ended. */
+@TypeName("argocd.OperationEnd")
 public record OperationEnd(
     @Describe(
             value =
@@ -43,6 +45,7 @@ public record OperationEnd(
   }
 
   /** An object that it worked on. */
+  @TypeName("argocd.OperationEnd.Synced")
   public record Synced(
       @Describe(value = "Its kind.", example = "Deployment") @Bounds(max = "63") String kind,
       @Describe(value = "Its namespace; empty if it has none.", example = "shop")

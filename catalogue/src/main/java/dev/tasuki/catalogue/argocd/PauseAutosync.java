@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code argocd.pause-autosync}: sets {@code syncPolicy.automated.enabled: false}; prune and
@@ -40,6 +41,7 @@ public final class PauseAutosync {
       @SameAs(SyncApplication.Input.class) String application,
       @SameAs(SyncApplication.Input.class) String namespace) {}
 
+  @TypeName("argocd.PauseAutosync.Output")
   public record Output(
       @Describe(
               value =

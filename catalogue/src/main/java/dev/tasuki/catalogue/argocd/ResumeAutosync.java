@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code argocd.resume-autosync}: takes back the pause of this run, and nobody else's. Argo CD then
@@ -33,6 +34,7 @@ public final class ResumeAutosync {
       @SameAs(SyncApplication.Input.class) String application,
       @SameAs(SyncApplication.Input.class) String namespace) {}
 
+  @TypeName("argocd.ResumeAutosync.Output")
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @Describe(

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code argocd.terminate}: asks Argo CD to break off the operation that is under way. It only
@@ -35,6 +36,7 @@ public final class TerminateOperation {
       @SameAs(SyncApplication.Input.class) String application,
       @SameAs(SyncApplication.Input.class) String namespace) {}
 
+  @TypeName("argocd.TerminateOperation.Output")
   public record Output(
       @Describe(
               value = "False if no operation was under way, or it was being broken off already.",

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 
 /**
@@ -41,6 +42,7 @@ public final class ActivateAccessKey {
       @SameAs(DeactivateAccessKey.Input.class) String accessKeyId,
       @SameAs(DeactivateAccessKey.Input.class) String user) {}
 
+  @TypeName("aws.ActivateAccessKey.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @SameAs(DeactivateAccessKey.Output.class) Instant lastUsed,

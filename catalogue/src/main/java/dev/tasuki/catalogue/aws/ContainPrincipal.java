@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -78,6 +79,7 @@ public final class ContainPrincipal {
           @Constant
           Mode mode) {}
 
+  @TypeName("aws.ContainPrincipal.Output")
   public record Output(
       @Describe(value = "False if the policy was there already.", example = "true") boolean changed,
       @Describe(value = "Name of the inline policy.", example = "tasuki-contain-INC-2026-0142")

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 
 /**
@@ -51,6 +52,7 @@ public final class DeactivateAccessKey {
           @Bounds(pattern = "[A-Za-z0-9+=,.@_-]{1,64}")
           String user) {}
 
+  @TypeName("aws.DeactivateAccessKey.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(

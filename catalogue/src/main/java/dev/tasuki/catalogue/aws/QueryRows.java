@@ -2,10 +2,12 @@ package dev.tasuki.catalogue.aws;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 import java.util.Map;
 
 /** What a query found. */
+@TypeName("aws.QueryRows")
 public record QueryRows(
     @Describe(
             value = "The first 200 rows, column by column as text.",

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -62,6 +63,7 @@ public final class ReadMetric {
     }
   }
 
+  @TypeName("aws.ReadMetric.Output")
   public record Output(
       @Describe(value = "There is a value.", example = "true") boolean found,
       @Describe(value = "The value of the latest point.", example = "41.5") double value,
@@ -86,6 +88,7 @@ public final class ReadMetric {
   }
 
   /** One period. */
+  @TypeName("aws.ReadMetric.MetricPoint")
   public record MetricPoint(
       @Describe(value = "When it began.", example = "2026-11-22T09:00:00Z") Instant at,
       @Describe(value = "Its value.", example = "41.5") double value) {}

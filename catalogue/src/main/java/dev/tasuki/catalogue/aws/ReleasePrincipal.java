@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code aws.iam.release-principal}: deletes the inline policy of this incident. Whoever has the
@@ -41,6 +42,7 @@ public final class ReleasePrincipal {
       @SameAs(ContainPrincipal.Input.class) String principal,
       @SameAs(ContainPrincipal.Input.class) String incident) {}
 
+  @TypeName("aws.ReleasePrincipal.Output")
   public record Output(
       @Describe(value = "False if there was no such policy.", example = "true") boolean changed) {}
 }

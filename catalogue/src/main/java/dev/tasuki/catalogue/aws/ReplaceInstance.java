@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.CordonNode;
 import java.time.Duration;
 
@@ -64,6 +65,7 @@ public final class ReplaceInstance {
           @Preset("false")
           boolean decrement) {}
 
+  @TypeName("aws.ReplaceInstance.Output")
   public record Output(
       @Describe(
               value =

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.aws.operation.Operations;
 import java.time.Duration;
@@ -117,6 +118,7 @@ public final class RunAutomation {
     }
   }
 
+  @TypeName("aws.RunAutomation.Output")
   public record Output(
       @Describe(value = "Id of the execution.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class RunCommand {
     }
   }
 
+  @TypeName("aws.RunCommand.Output")
   public record Output(
       @Describe(value = "Id of the command.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")
@@ -91,6 +93,7 @@ public final class RunCommand {
   }
 
   /** How it ended on one instance. */
+  @TypeName("aws.RunCommand.Outcome")
   public record Outcome(
       @Describe(value = "The instance.", example = "i-0123456789abcdef0") @Bounds(max = "64")
           String instanceId,

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code aws.support.case}: there is no token; the subject of the case names the key, by which a
@@ -59,6 +60,7 @@ public final class SupportCase {
           @Bounds(min = "1", max = "8000")
           String body) {}
 
+  @TypeName("aws.SupportCase.Output")
   public record Output(
       @Describe(value = "False if there was one of this key.", example = "true") boolean changed,
       @Describe(value = "Its id.", example = "case-111122223333-muen-2026-c4c1d2bf33c5cf47")

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.Rollout;
 import java.time.Duration;
 
@@ -62,6 +63,7 @@ public final class RenewCertificate {
           @Bounds(min = "5s", max = "1h")
           Duration within) {}
 
+  @TypeName("certmanager.RenewCertificate.Output")
   public record Output(
       @Describe(
               value = "False if somebody else had asked for it already; it was waited for then.",

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class HelmHistory {
           @Bounds(min = "10s", max = "30m")
           Duration within) {}
 
+  @TypeName("helm.HelmHistory.Output")
   public record Output(
       @Describe(value = "helm succeeded, and its output could be read.", example = "true")
           boolean ok,
@@ -79,6 +81,7 @@ public final class HelmHistory {
   }
 
   /** One revision of a release. */
+  @TypeName("helm.HelmHistory.Revision")
   public record Revision(
       @Describe(value = "Its number.", example = "7") long revision,
       @Describe(value = "Its status, such as deployed, superseded or failed.", example = "failed")

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
 
@@ -50,6 +51,7 @@ public final class HelmRollback {
           @Bounds(min = "30s", max = "2h")
           Duration within) {}
 
+  @TypeName("helm.HelmRollback.Output")
   public record Output(
       @Describe(
               value = "helm succeeded: the release is at that revision's state.",

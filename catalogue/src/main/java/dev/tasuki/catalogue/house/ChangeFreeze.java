@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 
 /** {@code change.freeze}: the freezes, of tasuki.yml or declared, that cover the target now. */
@@ -23,6 +24,7 @@ public final class ChangeFreeze {
           @Bounds(max = "253")
           String target) {}
 
+  @TypeName("house.ChangeFreeze.Output")
   public record Output(
       @Describe(value = "Changes are frozen.", example = "false") boolean frozen,
       @Describe(value = "Name of the freeze; empty for none.", example = "year end")

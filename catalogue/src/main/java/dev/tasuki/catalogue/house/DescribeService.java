@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -32,6 +33,7 @@ public final class DescribeService {
           @Bounds(max = "63")
           String system) {}
 
+  @TypeName("house.DescribeService.Output")
   public record Output(
       @Describe(value = "The catalogue knows it.", example = "true") boolean found,
       @Describe(value = "The group that owns it; empty for none.", example = "@payments")

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -43,6 +44,7 @@ public final class MatchRunbooks {
   }
 
   /** What fits, best first. */
+  @TypeName("house.MatchRunbooks.Output")
   public record Output(
       @Describe(value = "The runbooks.", example = "[ { id: node-replace, title: Replace nodes } ]")
           @Bounds(max = "20")
@@ -56,6 +58,7 @@ public final class MatchRunbooks {
   }
 
   /** One runbook. */
+  @TypeName("house.MatchRunbooks.Candidate")
   public record Candidate(
       @Describe(value = "Its id.", example = "node-replace") @Bounds(max = "63") String id,
       @Describe(value = "Its title.", example = "Replace nodes that stay NotReady")

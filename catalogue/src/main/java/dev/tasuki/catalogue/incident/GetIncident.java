@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.incident;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
 
@@ -22,6 +23,7 @@ public final class GetIncident {
           @Bounds(min = "1", max = "100")
           String id) {}
 
+  @TypeName("incident.GetIncident.Output")
   public record Output(
       @Describe(value = "What is wrong.", example = "Checkout fails") @Bounds(max = "200")
           String title,
@@ -118,6 +120,7 @@ public final class GetIncident {
   }
 
   /** One change that is still in effect, as far as its run knows. */
+  @TypeName("incident.GetIncident.Standing")
   public record Standing(
       @Describe(value = "The runbook that made it.", example = "node-replace") @Bounds(max = "63")
           String runbook,
@@ -134,6 +137,7 @@ public final class GetIncident {
           boolean cleanUpMissed) {}
 
   /** One thing to do. */
+  @TypeName("incident.GetIncident.Todo")
   public record Todo(
       @Describe(value = "Its number in the incident.", example = "1") long number,
       @Describe(value = "What is to be done.", example = "Alert on the disk") @Bounds(max = "200")

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -64,6 +65,7 @@ public final class OpenIncident {
               example = "2026-11-22T08:00:00Z")
           Optional<Instant> detected) {}
 
+  @TypeName("incident.OpenIncident.Output")
   public record Output(
       @Describe(value = "False if the incident was there already.", example = "true")
           boolean changed,

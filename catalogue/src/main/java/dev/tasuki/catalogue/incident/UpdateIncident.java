@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.stream.Stream;
 
@@ -61,6 +62,7 @@ public final class UpdateIncident {
           @Bounds(max = "2000")
           String text) {}
 
+  @TypeName("incident.UpdateIncident.Output")
   public record Output(
       @Describe(value = "Always true: a repeated attempt counts as the first.", example = "true")
           boolean changed) {}

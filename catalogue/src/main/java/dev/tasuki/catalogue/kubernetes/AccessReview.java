@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.kubernetes;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -34,6 +35,7 @@ public final class AccessReview {
     }
   }
 
+  @TypeName("kubernetes.AccessReview.Output")
   public record Output(
       @Describe(value = "All that was asked is allowed.", example = "true") boolean allowed,
       @Describe(value = "What is not.", example = "[ create pods/eviction ]") @Bounds(max = "50")

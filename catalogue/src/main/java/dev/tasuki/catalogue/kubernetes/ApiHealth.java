@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -36,6 +37,7 @@ public final class ApiHealth {
       @Describe(value = "Which of its health endpoints.", example = "readyz") @Preset("readyz")
           Endpoint endpoint) {}
 
+  @TypeName("kubernetes.ApiHealth.Output")
   public record Output(
       @Describe(value = "It answered, and all checks passed.", example = "true") boolean ok,
       @Describe(value = "It answered.", example = "true") boolean reachable,

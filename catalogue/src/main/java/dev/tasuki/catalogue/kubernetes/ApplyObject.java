@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class ApplyObject {
     }
   }
 
+  @TypeName("kubernetes.ApplyObject.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "There was none before.", example = "true") boolean created,

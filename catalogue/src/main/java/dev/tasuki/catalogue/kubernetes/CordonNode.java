@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.object.FlatNode;
 
 /**
@@ -45,6 +46,7 @@ public final class CordonNode {
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 
+  @TypeName("kubernetes.CordonNode.Output")
   public record Output(
       @Describe(
               value =

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -78,6 +79,7 @@ public final class DebugPod {
     }
   }
 
+  @TypeName("kubernetes.DebugPod.Output")
   public record Output(
       @Describe(value = "False if a lost attempt of this step had done it.", example = "true")
           boolean changed,

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 
@@ -108,6 +109,7 @@ public final class DecideCsr {
     }
   }
 
+  @TypeName("kubernetes.DecideCsr.Output")
   public record Output(
       @Describe(value = "False if it was decided so already, by somebody else.", example = "true")
           boolean changed,

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +99,7 @@ public final class DeleteObject {
     ORPHAN
   }
 
+  @TypeName("kubernetes.DeleteObject.Output")
   public record Output(
       @Describe(value = "False if it was gone already.", example = "true") boolean changed,
       @Describe(

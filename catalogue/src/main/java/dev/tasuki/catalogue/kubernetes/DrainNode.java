@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,7 @@ public final class DrainNode {
           Optional<Duration> skipTerminatingFor) {}
 
   /** What became of the pods; each list shows at most 100 of them, by namespace and name. */
+  @TypeName("kubernetes.DrainNode.Output")
   public record Output(
       @Describe(value = "Whether any pod was evicted.", example = "true") boolean changed,
       @Describe(
@@ -121,6 +123,7 @@ public final class DrainNode {
   }
 
   /** A pod that is gone. */
+  @TypeName("kubernetes.DrainNode.Evicted")
   public record Evicted(
       @Describe(value = "Its namespace.", example = "shop") @Bounds(max = "63") String namespace,
       @Describe(value = "Its name.", example = "api-7c9d8-x2x4z") @Bounds(max = "253") String pod,
@@ -133,6 +136,7 @@ public final class DrainNode {
           boolean earlier) {}
 
   /** A pod that was left alone. */
+  @TypeName("kubernetes.DrainNode.Skipped")
   public record Skipped(
       @Describe(value = "Its namespace.", example = "kube-system") @Bounds(max = "63")
           String namespace,
@@ -141,6 +145,7 @@ public final class DrainNode {
           String reason) {}
 
   /** A pod that is still there. */
+  @TypeName("kubernetes.DrainNode.Blocked")
   public record Blocked(
       @Describe(value = "Its namespace.", example = "shop") @Bounds(max = "63") String namespace,
       @Describe(value = "Its name.", example = "db-0") @Bounds(max = "253") String pod,

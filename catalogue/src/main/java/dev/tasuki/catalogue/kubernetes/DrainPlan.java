@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -30,6 +31,7 @@ public final class DrainPlan {
           @Bounds(pattern = Patterns.NAME)
           String node) {}
 
+  @TypeName("kubernetes.DrainPlan.Output")
   public record Output(
       @Describe(
               value = "Pods that would be evicted, as namespace/name.",
@@ -64,6 +66,7 @@ public final class DrainPlan {
   }
 
   /** One pod that is in the way. */
+  @TypeName("kubernetes.DrainPlan.Obstacle")
   public record Obstacle(
       @Describe(value = "The pod, as namespace/name.", example = "shop/db-0") @Bounds(max = "320")
           String pod,

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class Events {
           @Bounds(min = "1m", max = "7d")
           Duration since) {}
 
+  @TypeName("kubernetes.Events.Output")
   public record Output(
       @Describe(
               value = "The newest first; the first 100, as far as they fit into 16 KiB.",
@@ -60,6 +62,7 @@ public final class Events {
   }
 
   /** One report about one object. */
+  @TypeName("kubernetes.Events.Report")
   public record Report(
       @Describe(value = "Kind, namespace and name.", example = "Pod shop/api-7c9d8-x2x4z")
           @Bounds(max = "512")

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.time.Duration;
 import java.util.List;
@@ -103,6 +104,7 @@ public final class Exec {
     }
   }
 
+  @TypeName("kubernetes.Exec.Output")
   public record Output(
       @Describe(value = "It ended with exit code 0.", example = "true")
           @SaysWhatIsLeft("the command may have failed")

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -47,6 +48,7 @@ public final class ForceDeletePod {
           @Bounds(min = "1", max = "64")
           String uid) {}
 
+  @TypeName("kubernetes.ForceDeletePod.Output")
   public record Output(
       @Describe(value = "False if it was gone already.", example = "true") boolean changed,
       @Describe(value = "The node it was bound to.", example = Patterns.NODE_EXAMPLE)

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
 
@@ -53,6 +54,7 @@ public final class InspectWorkload {
           @Bounds(max = "1000000")
           long toRevision) {}
 
+  @TypeName("kubernetes.InspectWorkload.Output")
   public record Output(
       @Describe(value = "Its namespace.", example = "shop") @Bounds(max = "63") String namespace,
       @Describe(
@@ -124,11 +126,13 @@ public final class InspectWorkload {
   }
 
   /** A pod that holds up a rollout. */
+  @TypeName("kubernetes.InspectWorkload.Blocking")
   public record Blocking(
       @Describe(value = "Its name.", example = "db-2") @Bounds(max = "253") String name,
       @Describe(value = "Its UID.", example = "0b7a4f9e") @Bounds(max = "64") String uid) {}
 
   /** What is wrong with one container. */
+  @TypeName("kubernetes.InspectWorkload.Symptom")
   public record Symptom(
       @Describe(value = "Name of the pod; empty if there is none.", example = "api-7c9d8-x2x4z")
           @Bounds(max = "253")
@@ -156,6 +160,7 @@ public final class InspectWorkload {
           long memoryLimitBytes) {}
 
   /** The present template, compared with an earlier one. */
+  @TypeName("kubernetes.InspectWorkload.Release")
   public record Release(
       @Describe(value = "The present revision.", example = "41") long revision,
       @Describe(value = "When its template was first rolled out.", example = "2026-11-22T08:00:00Z")

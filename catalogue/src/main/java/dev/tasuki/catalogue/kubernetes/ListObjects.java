@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class ListObjects {
     }
   }
 
+  @TypeName("kubernetes.ListObjects.Output")
   public record Output(
       @Describe(
               value =

@@ -2,8 +2,10 @@ package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 
 /** The tool that keeps an object as it is described somewhere else. */
+@TypeName("kubernetes.ManagedBy")
 public record ManagedBy(
     @Describe(
             value =

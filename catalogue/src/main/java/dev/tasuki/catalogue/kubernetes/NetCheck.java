@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -77,6 +78,7 @@ public final class NetCheck {
     }
   }
 
+  @TypeName("kubernetes.NetCheck.Output")
   public record Output(
       @SameAs(RunJob.Output.class) boolean changed,
       @Describe(value = "Every target could be reached.", example = "true") boolean ok,
@@ -92,6 +94,7 @@ public final class NetCheck {
   }
 
   /** Whether one target could be reached. */
+  @TypeName("kubernetes.NetCheck.Reached")
   public record Reached(
       @Describe(value = "The target.", example = "dns://api.shop.svc") @Bounds(max = "512")
           String target,

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -83,6 +84,7 @@ public final class NodeLogs {
     }
   }
 
+  @TypeName("kubernetes.NodeLogs.Output")
   public record Output(
       @Describe(value = "All of it was stored.", example = "true") boolean ok,
       @Describe(

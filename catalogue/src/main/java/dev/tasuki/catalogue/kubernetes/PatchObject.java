@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
 import java.util.Collections;
 import java.util.Map;
@@ -93,6 +94,7 @@ public final class PatchObject {
     }
   }
 
+  @TypeName("kubernetes.PatchObject.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "UID of the object.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64")

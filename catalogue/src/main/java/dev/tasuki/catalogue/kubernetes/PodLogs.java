@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -55,6 +56,7 @@ public final class PodLogs {
           @Preset("false")
           boolean previous) {}
 
+  @TypeName("kubernetes.PodLogs.Output")
   public record Output(
       @Describe(
               value = "One entry for each container, by pod and name.",
@@ -72,6 +74,7 @@ public final class PodLogs {
   }
 
   /** The lines of one container. */
+  @TypeName("kubernetes.PodLogs.Lines")
   public record Lines(
       @Describe(value = "Name of the pod.", example = "api-7c9d8-x2x4z") @Bounds(max = "253")
           String pod,

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,6 +57,7 @@ public final class PrunePods {
       @Describe(value = "Also delete pods that succeeded.", example = "false") @Preset("false")
           boolean succeeded) {}
 
+  @TypeName("kubernetes.PrunePods.Output")
   public record Output(
       @Describe(value = "False if there was none.", example = "true") boolean changed,
       @Describe(value = "Names of the pods; the first 100.", example = "[ api-7c9d8-x2x4z ]")

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -76,6 +77,7 @@ public final class QuarantinePods {
     }
   }
 
+  @TypeName("kubernetes.QuarantinePods.Output")
   public record Output(
       @Describe(value = "False if all of it was so already.", example = "true") boolean changed,
       @Describe(value = "Name of the NetworkPolicy.", example = "tasuki-quarantine-inc-1234")
@@ -97,6 +99,7 @@ public final class QuarantinePods {
   }
 
   /** A pod in quarantine. */
+  @TypeName("kubernetes.QuarantinePods.Held")
   public record Held(
       @Describe(value = "Its name.", example = "api-7c9d8-x2x4z") @Bounds(max = "253") String name,
       @Describe(value = "Its UID.", example = Patterns.UID_EXAMPLE) @Bounds(max = "64") String uid,

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -46,6 +47,7 @@ public final class ReleasePods {
     }
   }
 
+  @TypeName("kubernetes.ReleasePods.Output")
   public record Output(
       @Describe(value = "False if none was in quarantine.", example = "true") boolean changed,
       @Describe(value = "Names of the pods that were let out.", example = "[ api-7c9d8-x2x4z ]")

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.Variants;
 import java.util.ArrayList;
@@ -136,6 +137,7 @@ public final class Rollout {
           @Bounds(min = "0", max = "1000000")
           long toRevision) {}
 
+  @TypeName("kubernetes.Rollout.Output")
   public record Output(
       @Describe(value = "False if the workload was as asked for already.", example = "true")
           boolean changed,

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +58,7 @@ public final class RolloutStatus {
           @Bounds(min = "0s", max = "2h")
           Duration stableFor) {}
 
+  @TypeName("kubernetes.RolloutStatus.Output")
   public record Output(
       @Describe(
               value = "It has rolled out: all pods are of the present template and available.",

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -96,6 +97,7 @@ public final class RunJob {
     }
   }
 
+  @TypeName("kubernetes.RunJob.Output")
   public record Output(
       @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
           boolean changed,

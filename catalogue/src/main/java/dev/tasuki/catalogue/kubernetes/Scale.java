@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -96,6 +97,7 @@ public final class Scale {
           @Bounds(min = "0", max = "1000")
           long atMost) {}
 
+  @TypeName("kubernetes.Scale.Output")
   public record Output(
       @Describe(value = "False if it had so many already.", example = "true") boolean changed,
       @Describe(value = "Replicas it had before.", example = "3") long previous,

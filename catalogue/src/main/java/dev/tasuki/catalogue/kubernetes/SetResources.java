@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -100,6 +101,7 @@ public final class SetResources {
           @Preset("false")
           boolean inPlace) {}
 
+  @TypeName("kubernetes.SetResources.Output")
   public record Output(
       @Describe(value = "False if it had these already.", example = "true") boolean changed,
       @Describe(value = "The running pods were changed in place.", example = "false")

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code kubernetes.start-cronjob}: makes one Job from the template of a CronJob, and does not wait
@@ -49,6 +50,7 @@ public final class StartCronJob {
           @Bounds(pattern = "[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?")
           String job) {}
 
+  @TypeName("kubernetes.StartCronJob.Output")
   public record Output(
       @Describe(value = "False if somebody else had made a Job of this name.", example = "true")
           boolean changed,

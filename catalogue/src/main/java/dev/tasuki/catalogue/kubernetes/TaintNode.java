@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 
@@ -66,6 +67,7 @@ public final class TaintNode {
           @Bounds(max = "32")
           String effect) {}
 
+  @TypeName("kubernetes.TaintNode.Output")
   public record Output(
       @Describe(
               value = "False if it was there already; true also if a lost attempt put it there.",

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 
@@ -58,6 +59,7 @@ public final class Top {
       @Describe(value = "By memory; else by CPU.", example = "true") @Preset("false")
           boolean byMemory) {}
 
+  @TypeName("kubernetes.Top.Output")
   public record Output(
       @Describe(
               value = "The hungriest first; the first 100.",
@@ -72,6 +74,7 @@ public final class Top {
   }
 
   /** What one of them uses. */
+  @TypeName("kubernetes.Top.Use")
   public record Use(
       @Describe(value = "Its name.", example = Patterns.NODE_EXAMPLE) @Bounds(max = "253")
           String name,

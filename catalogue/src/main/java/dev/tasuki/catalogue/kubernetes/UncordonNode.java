@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code kubernetes.uncordon}: takes back the cordon of this run, and nobody else's. A node that is
@@ -30,6 +31,7 @@ public final class UncordonNode {
   /** Which node. */
   public record Input(@SameAs(CordonNode.Input.class) String node) {}
 
+  @TypeName("kubernetes.UncordonNode.Output")
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @SameAs(UntaintNode.Output.class) String because) {}

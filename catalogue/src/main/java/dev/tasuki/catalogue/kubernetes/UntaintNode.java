@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code kubernetes.untaint-node}: removes the taint of this run, and nobody else's. A node that is
@@ -41,6 +42,7 @@ public final class UntaintNode {
           @Bounds(pattern = "NoSchedule|PreferNoSchedule|NoExecute")
           String effect) {}
 
+  @TypeName("kubernetes.UntaintNode.Output")
   public record Output(
       @Describe(value = "False if nothing was to be taken back.", example = "true") boolean changed,
       @Describe(

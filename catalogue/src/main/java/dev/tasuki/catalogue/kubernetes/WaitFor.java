@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
 import java.time.Duration;
 
@@ -92,6 +93,7 @@ public final class WaitFor {
           @Bounds(min = "1s", max = "1h")
           Duration within) {}
 
+  @TypeName("kubernetes.WaitFor.Output")
   public record Output(
       @Describe(value = "UID of the object; empty if it is gone.", example = Patterns.UID_EXAMPLE)
           @Bounds(max = "64")

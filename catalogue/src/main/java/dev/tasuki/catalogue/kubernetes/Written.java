@@ -2,11 +2,13 @@ package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * What something within a cluster has written: its end here, the whole in the payload store. What
  * looks like a credential is masked in both, before it leaves the worker.
  */
+@TypeName("kubernetes.Written")
 public record Written(
     @Describe(value = "Its last 16 KiB.", example = "release upgraded") @Bounds(max = "16384")
         String text,

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class CheckMesh {
           @Bounds(min = "10s", max = "30m")
           Duration within) {}
 
+  @TypeName("mesh.CheckMesh.Output")
   public record Output(
       @Describe(
               value = "The tool's answer could be read, and it found no error.",
@@ -87,6 +89,7 @@ public final class CheckMesh {
   }
 
   /** One thing that is wrong, or may be. */
+  @TypeName("mesh.CheckMesh.Finding")
   public record Finding(
       @Describe(value = "error, warning or info.", example = "error") @Bounds(max = "16")
           String level,

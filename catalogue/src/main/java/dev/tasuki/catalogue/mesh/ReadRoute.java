@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import java.util.List;
 
@@ -33,6 +34,7 @@ public final class ReadRoute {
           @Bounds(pattern = Patterns.DNS_LABEL)
           String service) {}
 
+  @TypeName("mesh.ReadRoute.Output")
   public record Output(
       @Describe(
               value =
@@ -54,6 +56,7 @@ public final class ReadRoute {
   }
 
   /** One destination of one rule. */
+  @TypeName("mesh.ReadRoute.Destination")
   public record Destination(
       @Describe(value = "Number of its rule, from 0.", example = "0") long rule,
       @Describe(value = "The Service, and after a slash the subset.", example = "api/v2")

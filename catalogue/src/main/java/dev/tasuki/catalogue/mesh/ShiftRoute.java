@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -70,6 +71,7 @@ public final class ShiftRoute {
     }
   }
 
+  @TypeName("mesh.ShiftRoute.Output")
   public record Output(
       @Describe(
               value = "False if the weights are those of `weights`, and were so before.",

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 
 /**
@@ -52,6 +53,7 @@ public final class CallPhone {
           @Bounds(max = "63")
           String system) {}
 
+  @TypeName("people.CallPhone.Output")
   public record Output(
       @Describe(value = "Somebody or something took the call.", example = "true") boolean answered,
       @Describe(value = "The person pressed the key that says so.", example = "true")

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -71,6 +72,7 @@ public final class CreateTicket {
     }
   }
 
+  @TypeName("people.CreateTicket.Output")
   public record Output(
       @Describe(value = "False if there was one of this key.", example = "true") boolean changed,
       @Describe(value = "Its id at the tracker.", example = "OPS-1234") @Bounds(max = "64")

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -79,6 +80,7 @@ public final class DoTask {
     }
   }
 
+  @TypeName("people.DoTask.Output")
   public record Output(
       @Describe(value = "Somebody did it.", example = "true") boolean changed,
       @Describe(value = "Who said that it is done.", example = "hanako") @Bounds(max = "63")

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /** {@code ticket.find}: the newest tickets of a project that fit all that is given. */
@@ -39,6 +40,7 @@ public final class FindTickets {
     }
   }
 
+  @TypeName("people.FindTickets.Output")
   public record Output(
       @Describe(value = "There is one.", example = "true") boolean found,
       @Describe(value = "The newest 20, newest first.", example = "[ { id: OPS-1234 } ]")
@@ -49,6 +51,7 @@ public final class FindTickets {
     }
   }
 
+  @TypeName("people.FindTickets.FoundTicket")
   public record FoundTicket(
       @SameAs(CreateTicket.Output.class) String id,
       @Describe(value = "Its title.", example = "Checkout fails") @Bounds(max = "250") String title,

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 
 /** {@code ticket.get}: how a ticket stands. */
 public final class GetTicket {
@@ -21,6 +22,7 @@ public final class GetTicket {
           @Bounds(pattern = "[A-Za-z0-9][-A-Za-z0-9_#/.]{0,62}")
           String id) {}
 
+  @TypeName("people.GetTicket.Output")
   public record Output(
       @Describe(value = "Its title.", example = "Node ip-10-0-1-17 was replaced")
           @Bounds(max = "250")

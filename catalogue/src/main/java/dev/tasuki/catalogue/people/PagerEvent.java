@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.List;
 
@@ -64,6 +65,7 @@ public final class PagerEvent {
           @Bounds(pattern = "critical|error|warning|info")
           String severity) {}
 
+  @TypeName("people.PagerEvent.Output")
   public record Output(
       @Describe(value = "False if the pager knew it so already.", example = "true") boolean changed,
       @Describe(value = "The pager's own id; empty if it does not say.", example = "Q1PG3X7")

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.alert.AlertState;
 import java.time.Instant;
 
@@ -27,6 +28,7 @@ public final class PagerIncident {
           String key,
       @SameAs(AlertState.Input.class) String system) {}
 
+  @TypeName("people.PagerIncident.Output")
   public record Output(
       @Describe(
               value = "`triggered`, `acknowledged`, `resolved` or `none`.",

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -54,6 +55,7 @@ public final class SendMail {
     }
   }
 
+  @TypeName("people.SendMail.Output")
   public record Output(
       @Describe(value = "The Message-ID it was sent under.", example = "<0197b2c4@example.com>")
           @Bounds(max = "250")

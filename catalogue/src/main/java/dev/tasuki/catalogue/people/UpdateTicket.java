@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 
 /**
  * {@code ticket.update}: a comment, marked with the step so that a repeated attempt finds it, and a
@@ -51,6 +52,7 @@ public final class UpdateTicket {
           @Bounds(pattern = "([0-9]{4}-[0-9]{2}-[0-9]{2})?")
           String due) {}
 
+  @TypeName("people.UpdateTicket.Output")
   public record Output(
       @Describe(value = "False if comment and status were there.", example = "true")
           boolean changed) {}

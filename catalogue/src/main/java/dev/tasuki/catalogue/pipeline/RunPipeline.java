@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.time.Duration;
 import java.util.Collections;
@@ -131,6 +132,7 @@ public final class RunPipeline {
     }
   }
 
+  @TypeName("pipeline.RunPipeline.Output")
   public record Output(
       @Describe(value = "Something was started.", example = "true") boolean changed,
       @Describe(

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -46,6 +47,7 @@ public final class DnsLookup {
           @Bounds(max = "63")
           String resolver) {}
 
+  @TypeName("probe.DnsLookup.Output")
   public record Output(
       @Describe(value = "There are records.", example = "true") boolean found,
       @Describe(value = "The records, sorted.", example = "[ 203.0.113.17 ]") @Bounds(max = "50")

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Secret;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -43,6 +44,7 @@ public final class HttpProbe {
           @Bounds(max = "250")
           Optional<String> bearer) {}
 
+  @TypeName("probe.HttpProbe.Output")
   public record Output(
       @Describe(value = "It answered with 200 to 299.", example = "true") boolean ok,
       @Describe(value = "It answered.", example = "true") boolean reachable,

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Instant;
 import java.util.List;
 
@@ -37,6 +38,7 @@ public final class InspectTls {
           @Bounds(pattern = "(" + Patterns.HOST + ")?")
           String serverName) {}
 
+  @TypeName("probe.InspectTls.Output")
   public record Output(
       @Describe(value = "It is trusted, is for this name, and has not ended.", example = "true")
           boolean ok,
@@ -82,6 +84,7 @@ public final class InspectTls {
     }
   }
 
+  @TypeName("probe.InspectTls.ChainCertificate")
   public record ChainCertificate(
       @Describe(value = "Whose it is.", example = "CN=shop.example.com") @Bounds(max = "512")
           String subject,

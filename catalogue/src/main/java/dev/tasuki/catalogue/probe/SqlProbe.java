@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Secret;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class SqlProbe {
           @Bounds(min = "2s", max = "15s")
           Duration timeout) {}
 
+  @TypeName("probe.SqlProbe.Output")
   public record Output(
       @Describe(value = "It answered, and could be written to if that was asked.", example = "true")
           boolean ok,

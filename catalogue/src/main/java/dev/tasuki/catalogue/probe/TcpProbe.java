@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
+import dev.tasuki.catalogue.TypeName;
 
 /** {@code tcp.probe}: whether something listens. That nothing does is an answer. */
 public final class TcpProbe {
@@ -23,6 +24,7 @@ public final class TcpProbe {
       @Describe(value = "The port.", example = "5432") @Bounds(min = "1", max = "65535")
           long port) {}
 
+  @TypeName("probe.TcpProbe.Output")
   public record Output(
       @Describe(value = "It was opened.", example = "true") boolean ok,
       @Describe(value = "How long that took, in milliseconds.", example = "3") long millis,

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import java.util.List;
 
 /**
@@ -60,6 +61,7 @@ public final class OpenChannel {
     }
   }
 
+  @TypeName("slack.OpenChannel.Output")
   public record Output(
       @Describe(value = "False if it was there and nobody was invited.", example = "true")
           boolean changed,

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
 import java.util.List;
 
@@ -57,6 +58,7 @@ public final class PostMessage {
           @Bounds(min = "1", max = "3000")
           String text) {}
 
+  @TypeName("slack.PostMessage.Output")
   public record Output(
       @Describe(value = "Id of the channel.", example = "C012AB3CD") @Bounds(max = "64")
           String channel,

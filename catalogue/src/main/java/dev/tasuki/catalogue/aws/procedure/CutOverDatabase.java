@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
@@ -79,6 +80,7 @@ public final class CutOverDatabase {
           @Bounds(min = "1m", max = "2h")
           Duration within) {}
 
+  @TypeName("aws.procedure.CutOverDatabase.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @SameAs(RestoreDatabase.Output.class) String endpoint) {}

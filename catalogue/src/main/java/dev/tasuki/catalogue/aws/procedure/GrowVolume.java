@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 
@@ -68,6 +69,7 @@ public final class GrowVolume {
           @Bounds(min = "1m", max = "6h")
           Duration within) {}
 
+  @TypeName("aws.procedure.GrowVolume.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "Its size now, in GiB.", example = "200") long sizeGiB,

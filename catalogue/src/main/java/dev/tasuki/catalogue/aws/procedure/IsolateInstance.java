@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 import java.util.Collections;
@@ -63,6 +64,7 @@ public final class IsolateInstance {
               example = "true")
           boolean cutConnections) {}
 
+  @TypeName("aws.procedure.IsolateInstance.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
@@ -110,6 +111,7 @@ public final class RestoreDatabase {
           @Bounds(min = "1m", max = "24h")
           Duration within) {}
 
+  @TypeName("aws.procedure.RestoreDatabase.Output")
   public record Output(
       @Describe(value = "Its host name.", example = "shop.c1a2b3.eu-west-1.rds.amazonaws.com")
           @Bounds(max = "255")

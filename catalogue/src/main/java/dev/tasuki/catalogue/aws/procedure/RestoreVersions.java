@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,7 @@ public final class RestoreVersions {
           @Bounds(min = "1", max = "50000")
           long atMost) {}
 
+  @TypeName("aws.procedure.RestoreVersions.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "No object failed.", example = "true")

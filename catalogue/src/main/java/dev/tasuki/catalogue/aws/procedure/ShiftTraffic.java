@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 import java.util.Collections;
@@ -104,6 +105,7 @@ public final class ShiftTraffic {
     }
   }
 
+  @TypeName("aws.procedure.ShiftTraffic.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed) {}
 }

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 import java.util.Collections;
@@ -67,6 +68,7 @@ public final class SnapshotSet {
           @Bounds(min = "1m", max = "12h")
           Duration within) {}
 
+  @TypeName("aws.procedure.SnapshotSet.Output")
   public record Output(
       @Describe(
               value = "The snapshot of each volume.",

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
 import java.time.Duration;
 
@@ -58,6 +59,7 @@ public final class UpdateCluster {
           @Bounds(min = "1m", max = "12h")
           Duration within) {}
 
+  @TypeName("aws.procedure.UpdateCluster.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "Its version before.", example = "1.33") @Bounds(max = "64")

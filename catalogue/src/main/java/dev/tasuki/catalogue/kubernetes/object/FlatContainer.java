@@ -2,8 +2,10 @@ package dev.tasuki.catalogue.kubernetes.object;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
 
 /** One container of a template, with what it requests and may use. */
+@TypeName("kubernetes.object.FlatContainer")
 public record FlatContainer(
     @Describe(value = "Its name.", example = "api") @Bounds(max = "63") String name,
     @Describe(value = "Its image.", example = "registry.example/api:1.7") @Bounds(max = "512")
