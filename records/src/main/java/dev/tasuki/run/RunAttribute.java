@@ -7,9 +7,9 @@ package dev.tasuki.run;
 public enum RunAttribute {
   /**
    * What one may search for, each as {@code name:value}: {@code state} (a {@link RunState}), {@code
-   * target}, {@code category}, {@code account}, {@code mode}, {@code severity}, {@code requester}
-   * and {@code environment}. {@code TasukiTags = "state:held"} finds the runs that are held. The
-   * runbook's id is the workflow's type.
+   * target}, {@code category}, {@code account}, {@code mode}, {@code severity}, {@code requester},
+   * {@code environment} and {@code rules}. {@code TasukiTags = "state:held"} finds the runs that
+   * are held. The runbook's id is the workflow's type.
    */
   TAGS("TasukiTags", "KeywordList");
 

@@ -49,28 +49,6 @@ import java.util.Optional;
  * wrong.
  */
 public final class Interpreter {
-  /**
-   * The rules of this machine; rises when a change of them would break runs that are open.
-   *
-   * <p>2: the premise of a runbook is read, and a run hears that its alert is over.
-   *
-   * <p>3: a read that the run can go on without is given up within seconds; a chosen runbook that
-   * was not checked with the run is proposed, and no longer holds it; a history of 20 MiB is full,
-   * however few its events.
-   *
-   * <p>4: people are asked about a lost attempt whose repeat is refused, also in an undo and
-   * whatever {@code on-failure} says. An optional counts as its value where that is needed, and an
-   * absent one in a message does not fail the step.
-   *
-   * <p>5: a lock that several steps name is kept until the last of them that has begun is over.
-   *
-   * <p>6: quick reads that stand together are one activity. A new question, form or hold, and the
-   * end of the run, are announced without the pause between two announcements.
-   *
-   * <p>From 7 on, each change has a named constant where it takes effect.
-   */
-  public static final int SEMANTICS = 7;
-
   private final Run run;
   private final Guards guards;
   private final Gatekeeper gates;

@@ -32,7 +32,7 @@ final class AnnouncementPause {
     asksAnew = !announced.containsAll(asked(view));
   }
 
-  /** Waits for the whole pause, as runs before semantics 6 do. */
+  /** Waits for the whole pause, as runs on older rules do. */
   void awaitWhole() {
     Workflow.newTimer(LENGTH, TIMER).get();
   }

@@ -6,6 +6,7 @@ import dev.tasuki.attempt.Announcement;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.coordination.IncidentWorkflow;
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.record.Occasion;
 import dev.tasuki.run.ChatNotes;
 import dev.tasuki.run.RunView;
@@ -199,7 +200,7 @@ final class Announcements {
   }
 
   private void pause() {
-    if (interpreter.memory().announcesQuestionsAtOnce()) {
+    if (interpreter.memory().follows(RuleChange.REQUESTS_ARE_ANNOUNCED_AT_ONCE)) {
       pause.await(() -> ending);
     } else {
       pause.awaitWhole();

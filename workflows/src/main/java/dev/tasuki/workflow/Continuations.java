@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.json.Json;
 import io.temporal.workflow.ContinueAsNewOptions;
@@ -50,7 +51,7 @@ final class Continuations {
 
   /** Whether it goes on now, once Temporal has suggested it. */
   boolean due(long events, long historyBytes, RunMemory memory, boolean awaitsChildren) {
-    if (historyBytes >= FULL_BYTES && memory.heedsHistorySize()) {
+    if (historyBytes >= FULL_BYTES && memory.follows(RuleChange.LARGE_HISTORY_IS_FULL)) {
       return true;
     }
     boolean full = events >= FULL;
@@ -71,7 +72,10 @@ final class Continuations {
             .setTypedSearchAttributes(
                 input
                     .tags()
-                    .map(tags -> tags.attributes(interpreter.view().state()))
+                    .map(
+                        tags ->
+                            tags.following(interpreter.memory())
+                                .attributes(interpreter.view().state()))
                     .orElseGet(Workflow::getTypedSearchAttributes))
             .setMemo(RunMemo.of(input.start().body()))
             .build(),

@@ -1,6 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunAttribute;
@@ -73,6 +74,13 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
   /** Those of a run that this one starts. */
   RunTags ofChild(RunbookDefinition runbook, StartRecord start) {
     return of(searchable, again, runbook, start, "");
+  }
+
+  /** With {@code rules:N}, which only the worker knows, once the run has begun. */
+  RunTags following(RunMemory memory) {
+    List<String> tags = new ArrayList<>(fixed);
+    tags.add(tag("rules", String.valueOf(memory.semantics)));
+    return new RunTags(searchable, again, tags);
   }
 
   private static void add(List<String> tags, String name, String value) {

@@ -51,7 +51,6 @@ import java.util.function.Supplier;
  * the {@link Interpreter}.
  */
 public final class RunbookWorkflow implements DynamicWorkflow {
-  private static final String SEMANTICS = "tasuki-semantics";
 
   private final Deque<Event> inbox = new ArrayDeque<>();
   private final Deque<RunOrder> orders = new ArrayDeque<>();
@@ -224,7 +223,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private static Event beginning(Started.Fine fine) {
     return fine.input().carried().isPresent()
         ? new Event.Continued()
-        : new Event.Started(Workflow.getVersion(SEMANTICS, 1, Interpreter.SEMANTICS));
+        : new Event.Started(RunRules.recorded());
   }
 
   private void take(Interpreter interpreter, Event event) {
@@ -262,7 +261,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     lines.keep(fine.interpreter()::runs);
     RunExcerpt excerpt = fine.interpreter().excerpt();
     journal.shown(excerpt.view());
-    state.show(excerpt.view().state());
+    state.show(excerpt.view().state(), fine.interpreter().memory());
     waiting.changed(excerpt.view());
     RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
     if (!shown.equals(Optional.of(page))) {

@@ -1,5 +1,6 @@
 package dev.tasuki.workflow;
 
+import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import io.temporal.workflow.Workflow;
@@ -30,7 +31,7 @@ final class ShownState {
     return told ? RunState.RUNNING.word() : "";
   }
 
-  void show(RunState state) {
+  void show(RunState state, RunMemory memory) {
     if (shown.equals(state.word())) {
       return;
     }
@@ -38,7 +39,8 @@ final class ShownState {
     if (tags.isEmpty()) {
       Workflow.upsertTypedSearchAttributes(RunAttributes.RUN_STATE.valueSet(state.word()));
     } else if (tags.get().searchable()) {
-      Workflow.upsertTypedSearchAttributes(RunTags.KEY.valueSet(tags.get().in(state)));
+      Workflow.upsertTypedSearchAttributes(
+          RunTags.KEY.valueSet(tags.get().following(memory).in(state)));
     } else {
       Workflow.upsertMemo(Collections.singletonMap(RunMemo.STATE, state.word()));
     }

@@ -32,8 +32,12 @@ sealed interface Started {
     try {
       input = arguments.get(0, RunInput.class);
     } catch (DataConverterException e) {
+      RunRules.requireKnownInUnreadable(arguments);
       return new Refused(
           RunbookError.USAGE_WRONG, "the input is no start of a run; start runs by the starter");
+    }
+    if (info.getContinuedExecutionRunId().isPresent()) {
+      input.carried().ifPresent(carried -> RunRules.requireKnown(carried.memory().semantics));
     }
     StartRecord start = input.start().body();
     if (!start.workflowId().equals(info.getWorkflowId())) {

@@ -14,6 +14,7 @@ import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -70,7 +71,7 @@ final class TriageDiagnosisTest {
 
   @Test
   void itEndsWithTheCauseAndAsksNobody() {
-    RunView view = diagnose(Interpreter.SEMANTICS, action("dns", "look"));
+    RunView view = diagnose(RuleChange.LATEST, action("dns", "look"));
     assertThat(view.state()).isEqualTo(RunState.FAILED);
     assertThat(view.now()).contains("The diagnosis could not check dns", "there is no coredns");
     assertThat(view.held()).isEmpty();
@@ -84,7 +85,7 @@ final class TriageDiagnosisTest {
 
   @Test
   void anAssertThatWouldHoldItEndsItWithItsMessage() {
-    RunView view = diagnose(Interpreter.SEMANTICS, check("few", "false", OnFailure.HOLD));
+    RunView view = diagnose(RuleChange.LATEST, check("few", "false", OnFailure.HOLD));
     assertThat(view.now()).isEqualTo("refused: it must be so");
   }
 
@@ -97,7 +98,7 @@ final class TriageDiagnosisTest {
             new Template("Replace it."),
             Optional.of(new Template("node-replace")),
             new TreeMap<>(Map.of("node", "n1", "wait", "${duration('5s')}")));
-    assertThat(diagnose(Interpreter.SEMANTICS, proposing).proposals())
+    assertThat(diagnose(RuleChange.LATEST, proposing).proposals())
         .extracting(RunView.Proposal::command)
         .containsExactly("./tasuki start node-replace -p node=n1 --mode execute");
   }

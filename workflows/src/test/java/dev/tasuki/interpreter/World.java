@@ -11,6 +11,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -107,7 +108,7 @@ final class World extends Seen<World> {
   // Time and events.
 
   World go() {
-    return after(new Event.Started(Interpreter.SEMANTICS));
+    return after(new Event.Started(RuleChange.LATEST));
   }
 
   /** A run that an older build has begun. */

@@ -17,6 +17,7 @@ import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.OnTimeout;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Answer;
@@ -131,6 +132,7 @@ final class ContinuedRunTest extends OnTestServer {
           history.getEvents().getFirst().getWorkflowExecutionStartedEventAttributes();
       if (!began.getContinuedExecutionRunId().isEmpty()) {
         assertThat(began.getMemo().getFieldsMap()).containsKey(RunMemo.STARTED);
+        assertThat(began.getSearchAttributes().toString()).contains("rules:" + RuleChange.LATEST);
       }
       assertThat(began.getSearchAttributes().getIndexedFieldsMap())
           .containsOnlyKeys(RunTags.KEY.getName());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.interpreter.Copy;
 import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.json.Json;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.StartRecord;
@@ -39,7 +40,8 @@ final class FoundRunsTest extends OnTestServer {
             "environment:production",
             "requester:ichiro",
             "category:node",
-            "account:prod");
+            "account:prod",
+            "rules:" + RuleChange.LATEST);
     assertThat(found(run).get(RunAttributes.RUN_STATE)).isNull();
     assertThat(upserts()).isEqualTo(1);
     replays(ID);
@@ -62,7 +64,8 @@ final class FoundRunsTest extends OnTestServer {
     WorkflowStub run = start(ID, input(Optional.of(new RunTags(true, true, List.of()))));
     await(run, view -> !view.questions().isEmpty());
 
-    assertThat(found(run).get(RunTags.KEY)).containsExactly("state:waiting");
+    assertThat(found(run).get(RunTags.KEY))
+        .containsExactly("state:waiting", "rules:" + RuleChange.LATEST);
     assertThat(upserts()).isEqualTo(2);
     replays(ID);
   }

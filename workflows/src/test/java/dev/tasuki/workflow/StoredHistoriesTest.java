@@ -3,7 +3,7 @@ package dev.tasuki.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.interpreter.state.RuleChange;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -37,7 +37,7 @@ final class StoredHistoriesTest {
   @Test
   void thereAreSomeOfEachNumberOfTheRules() {
     assertThat(names()).anyMatch(name -> name.endsWith(".first-release"));
-    for (int number = 2; number <= Interpreter.SEMANTICS; number++) {
+    for (int number = 2; number <= RuleChange.LATEST; number++) {
       String end = ".semantics-" + number;
       assertThat(names()).as(end).anyMatch(name -> name.endsWith(end));
     }

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.interpreter.state.RuleChange;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -20,22 +21,20 @@ import javax.tools.ToolProvider;
  */
 enum ChangedBuild {
   /** As {@code docs/develop/changing-workflows.md} says: a number more, and both behind it. */
-  BEHIND_THE_VERSION(Interpreter.SEMANTICS + 1, "run.memory.semantics > " + Interpreter.SEMANTICS),
+  BEHIND_THE_VERSION(RuleChange.LATEST + 1),
   /** For every run, whatever rules it began with. */
-  FOR_EVERYBODY(Interpreter.SEMANTICS, "run.memory.semantics >= 1");
+  FOR_EVERYBODY(RuleChange.FIRST);
 
   static final String TIMER = "by the next rules";
   static final String OLD_MESSAGE = "Every step is done.";
   static final String NEW_MESSAGE = "Every step is done, " + TIMER + ".";
 
-  private static final Path SOURCES = Path.of("workflows", "src", "main", "java", "dev", "tasuki");
+  private static final Path SOURCES = Path.of("workflows", "src", "main", "java");
 
   private final int semantics;
-  private final String condition;
 
-  ChangedBuild(int semantics, String condition) {
+  ChangedBuild(int semantics) {
     this.semantics = semantics;
-    this.condition = condition;
   }
 
   /**
@@ -46,13 +45,10 @@ enum ChangedBuild {
    * @return what goes before our own classes
    */
   Path compile(Path home, Path folder) {
-    // The number is a constant: javac copies it into the class that uses it.
-    Path interpreter = copy(home, folder, Path.of("interpreter", "Interpreter.java"));
-    Path workflow = copy(home, folder, Path.of("workflow", "RunbookWorkflow.java"));
-    replace(
-        interpreter,
-        "int SEMANTICS = " + Interpreter.SEMANTICS + ";",
-        "int SEMANTICS = " + semantics + ";");
+    Path interpreter = copy(home, folder, Interpreter.class);
+    Path changes = copy(home, folder, RuleChange.class);
+    replace(changes, "enum RuleChange {", "enum RuleChange { NEXT(%d),".formatted(semantics));
+    String condition = "run.memory.follows(%s.NEXT)".formatted(RuleChange.class.getName());
     replace(
         interpreter,
         "run.memory.durationFrom = Optional.of(run.now);",
@@ -68,11 +64,12 @@ enum ChangedBuild {
         '"' + OLD_MESSAGE + '"',
         "(%s ? \"%s\" : \"%s\")".formatted(condition, NEW_MESSAGE, OLD_MESSAGE));
     Path classes = folder.resolve("classes");
-    compile(List.of(interpreter, workflow), classes);
+    compile(List.of(interpreter, changes), classes);
     return classes;
   }
 
-  private static Path copy(Path home, Path folder, Path source) {
+  private static Path copy(Path home, Path folder, Class<?> type) {
+    Path source = Path.of(type.getName().replace('.', '/') + ".java");
     Path copy = folder.resolve(source);
     try {
       Files.createDirectories(copy.getParent());

@@ -16,6 +16,7 @@ import dev.tasuki.interpreter.locks.Locks;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.RunbookError;
@@ -184,7 +185,7 @@ final class Actions {
   private Duration usual(Node node) {
     ActionFacts facts = run.facts(node);
     boolean spared =
-        run.memory.semantics >= 3
+        run.memory.follows(RuleChange.OPTIONAL_READS_GIVE_UP_EARLY)
             && !run.tree.changes(node)
             && node.step.head().onFailure() == OnFailure.CONTINUE;
     return spared && facts.attempt().compareTo(facts.total()) < 0 ? facts.attempt() : facts.total();

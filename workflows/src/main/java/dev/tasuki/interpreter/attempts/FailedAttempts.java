@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.gates.Gatekeeper;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
@@ -79,7 +80,10 @@ final class FailedAttempts {
       return;
     }
     // What was refused was not done: there is nothing to take back, and nothing to list.
-    boolean untouched = run.memory.semantics >= 2 && failure.untouched() && !failure.unknown();
+    boolean untouched =
+        run.memory.follows(RuleChange.REFUSED_CHANGE_HAS_NOT_BEGUN)
+            && failure.untouched()
+            && !failure.unknown();
     step.began |= !untouched;
     failure.reset().ifPresent(reset -> resets.seen(node, reset));
     if (failure.unknown()) {
@@ -153,7 +157,7 @@ final class FailedAttempts {
     String why =
         "an earlier attempt was lost, and a later one failed: %s %s"
             .formatted(failure.code().id(), failure.message());
-    if (run.memory.semantics >= 4
+    if (run.memory.follows(RuleChange.LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT)
         || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
       lost.askWhatHappened(node, why);
     } else {

@@ -7,6 +7,7 @@ import dev.tasuki.expression.Expressions;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.problem.RunbookException;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  * can do them all. It only predicts: each step still takes its turn, and gets such an answer only
  * if its call is exactly the predicted one.
  *
- * <p>A replay must predict the same, so other rules need a new {@code Interpreter.SEMANTICS}.
+ * <p>A replay must predict the same, so other rules need a new {@link RuleChange}.
  */
 final class ReadsTogether {
 
@@ -40,7 +41,9 @@ final class ReadsTogether {
 
   List<NextRead> after(Node first) {
     List<NextRead> reads = new ArrayList<>();
-    if (run.memory.semantics < 6 || run.dryRun.begun() || !leads(first)) {
+    if (!run.memory.follows(RuleChange.QUICK_READS_SHARE_AN_ACTIVITY)
+        || run.dryRun.begun()
+        || !leads(first)) {
       return reads;
     }
     SortedSet<String> unknown = new TreeSet<>(List.of("", first.step.name()));

@@ -9,6 +9,7 @@ import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
@@ -39,9 +40,6 @@ import java.util.TreeSet;
 /** What the parts of the machine share: the run's facts, its memory, and this turn's orders. */
 public final class Run extends Outbox {
   private static final int MOST_NOTES = 20;
-
-  /** From these rules on, a last note says that others were left out. */
-  private static final int SAYS_NOTES_ARE_CUT = 7;
 
   private static final int DETAIL_CHARACTERS = 500;
 
@@ -151,7 +149,7 @@ public final class Run extends Outbox {
 
   /** Whether the runbook says what must still be true, and the run keeps to it. */
   public boolean hasPremise() {
-    return memory.semantics >= 2 && tree.premise().isPresent();
+    return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
   }
 
   /** What must still be true is read anew, if the run still rests on it. */
@@ -381,7 +379,7 @@ public final class Run extends Outbox {
     }
     if (memory.notes.size() < MOST_NOTES) {
       memory.notes.add(cut(note, 300));
-    } else if (memory.notes.size() == MOST_NOTES && memory.semantics >= SAYS_NOTES_ARE_CUT) {
+    } else if (memory.notes.size() == MOST_NOTES && memory.follows(RuleChange.SAYS_NOTES_ARE_CUT)) {
       memory.notes.add("Later notes are left out: a run keeps %d.".formatted(MOST_NOTES));
     }
   }

@@ -8,6 +8,7 @@ import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.expression.References;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.PlacedStep;
@@ -98,7 +99,7 @@ public final class StepBindings {
         .origin
         .filter(_ -> reader.role == Node.Role.UNDO)
         .ifPresent(origin -> variables.put("input", run.step(origin).input));
-    return new Bindings(variables, run.memory.semantics >= 4);
+    return new Bindings(variables, run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES));
   }
 
   private record Item(String name, Object value) {}

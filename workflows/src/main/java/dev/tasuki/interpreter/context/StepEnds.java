@@ -6,6 +6,7 @@ import dev.tasuki.definition.Until;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.problem.RunbookError;
@@ -18,9 +19,6 @@ import java.util.Optional;
 
 /** How steps fail, are held, or come to rest. */
 public final class StepEnds {
-  /** From these rules on, an automatic diagnosis ends where another run would be held. */
-  private static final int AUTOMATIC_DIAGNOSES_END = 7;
-
   private final Run run;
   private final WaysOn ways;
 
@@ -140,7 +138,7 @@ public final class StepEnds {
   }
 
   private boolean unattended() {
-    return run.memory.semantics >= AUTOMATIC_DIAGNOSES_END
+    return run.memory.follows(RuleChange.AUTOMATIC_DIAGNOSES_END)
         && run.start.body().diagnosesUnattended();
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.message.ShortList;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
@@ -39,8 +40,8 @@ final class GateDecisions {
    * Changes nothing.
    *
    * @param late it was left while no worker answered. A replay decides about it again, so that a
-   *     run with the first semantics keeps to the first rule about forms: whoever answered one
-   *     cannot decide
+   *     run with the first rules keeps to the first rule about forms: whoever answered one cannot
+   *     decide
    */
   void check(DecisionRecord decision, Instant now, boolean late) {
     run.clicks.checkRun(decision.workflowId(), decision.firstRunId());
@@ -67,7 +68,8 @@ final class GateDecisions {
       return;
     }
     Person person = decision.person();
-    boolean anyForm = late && run.memory.semantics < 2;
+    boolean anyForm =
+        late && !run.memory.follows(RuleChange.LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS);
     Optional<RunView.Excluded> excluded = ExcludedPeople.find(run, person.name(), anyForm);
     if (excluded.isPresent()) {
       throw new RunbookException(

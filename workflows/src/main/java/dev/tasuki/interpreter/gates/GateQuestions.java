@@ -17,6 +17,7 @@ import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.PremiseMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.problem.RunbookError;
@@ -240,7 +241,7 @@ final class GateQuestions {
     Node node = call.node();
     Node seen = run.tree.node(call.subject());
     boolean own = node == seen || seen.aside() || run.dryRun.on();
-    if (own || run.memory.semantics < 2) {
+    if (own || !run.memory.follows(RuleChange.FAILED_PREVIEW_BELONGS_TO_ITS_STEP)) {
       cannotAsk(node, failure);
       return;
     }

@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.guards.Guards;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Person;
@@ -133,7 +134,7 @@ public final class Gatekeeper {
    * says so. Who answers an older question has to look again.
    */
   public void alertResolved(Instant at) {
-    if (run.memory.semantics < 2
+    if (!run.memory.follows(RuleChange.RESOLVED_ALERT_IS_HEARD)
         || run.start.body().alert().isEmpty()
         || run.memory.alertResolved.isPresent()) {
       return;

@@ -5,6 +5,7 @@ import dev.tasuki.given.FilledAnswer;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.type.ValueType;
@@ -40,7 +41,9 @@ final class HeldInputs {
                     "its last attempt may have happened, and is to be repeated as it was first");
           };
       case GATE ->
-          run.memory.semantics >= 2 ? Optional.empty() : Optional.of("it waits for a question");
+          run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
+              ? Optional.empty()
+              : Optional.of("it waits for a question");
       case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, DEBT ->
           Optional.of("it does not wait for an action that failed");
     };

@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.gates.Gatekeeper;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
 import dev.tasuki.problem.RunbookError;
@@ -101,7 +102,7 @@ final class Retries {
   private String unchanged(Node node, CommandRecord command) {
     SortedMap<String, Object> with = node.action().with();
     StringBuilder said = new StringBuilder();
-    if (run.memory.semantics < 2) {
+    if (!run.memory.follows(RuleChange.RETRY_NAMES_UNCHANGED_STEPS)) {
       return "";
     }
     for (String input : command.fields().keySet()) {

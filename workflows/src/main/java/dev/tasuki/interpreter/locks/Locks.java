@@ -14,6 +14,7 @@ import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.LockMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.pinned.ActionFacts;
@@ -80,7 +81,8 @@ public final class Locks {
 
   /** The step before this one, or another item of its loop, may have asked for the same lock. */
   private void share(LockMemory lock, String path) {
-    if (run.memory.semantics >= 5 && lock.users().noneMatch(path::equals)) {
+    if (run.memory.follows(RuleChange.SHARED_LOCK_IS_KEPT)
+        && lock.users().noneMatch(path::equals)) {
       lock.usedBy(Stream.concat(lock.users(), Stream.of(path)).toList());
     }
   }

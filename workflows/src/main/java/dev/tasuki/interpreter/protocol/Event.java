@@ -17,8 +17,7 @@ public sealed interface Event {
   /**
    * The run begins.
    *
-   * @param semantics which rules it keeps to for its whole life, at most {@code
-   *     Interpreter.SEMANTICS}
+   * @param semantics which rules it keeps to for its whole life, at most {@code RuleChange.LATEST}
    */
   record Started(int semantics) implements Event {}
 

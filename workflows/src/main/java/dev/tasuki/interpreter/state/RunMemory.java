@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /** Everything that a run remembers; data only, so that it can be carried on elsewhere as JSON. */
 @JsonFields
 public final class RunMemory {
-  /** What the machine's rules were when the run began; rules that change branch on it. */
+  /** The number of the rules that the run began with; see {@link RuleChange}. */
   public int semantics;
 
   public Optional<Instant> started = Optional.empty();
@@ -130,16 +130,9 @@ public final class RunMemory {
   public record Pending(
       String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {}
 
-  /** Whether by the rules of this run a large history is full, however few its events. */
-  public boolean heedsHistorySize() {
-    return semantics >= 3;
-  }
-
-  /**
-   * Whether by the rules of this run a question and the end skip the pause between announcements.
-   */
-  public boolean announcesQuestionsAtOnce() {
-    return semantics >= 6;
+  /** Whether the rules that the run began with have this change. */
+  public boolean follows(RuleChange change) {
+    return semantics >= change.since();
   }
 
   /** One entry of the stack. */

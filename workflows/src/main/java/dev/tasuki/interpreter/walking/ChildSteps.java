@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.StepBindings;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.outline.Outline;
@@ -34,9 +35,6 @@ import java.util.TreeMap;
  * asked to say that it was taken back by hand.
  */
 final class ChildSteps {
-  /** From these rules on, the id of a child is shortened to what Temporal can store. */
-  private static final int IDS_THAT_FIT = 7;
-
   private final Run run;
 
   ChildSteps(Run run) {
@@ -49,7 +47,7 @@ final class ChildSteps {
       String id = run.text(node, step.runbook());
       // Who is chosen while the run goes on was not checked with it: people start it.
       boolean unchecked =
-          run.memory.semantics >= 3
+          run.memory.follows(RuleChange.UNCHECKED_RUNBOOK_IS_PROPOSED)
               && step.mode().filter(m -> m == ChildMode.DIAGNOSE).isPresent()
               && step.runbook().text().contains("${")
               && !run.runbook.runbooks().containsKey(id);
@@ -84,7 +82,7 @@ final class ChildSteps {
     String parent = run.start.body().workflowId();
     String name = node.path.replace('/', '.') + again;
     String id =
-        run.memory.semantics >= IDS_THAT_FIT
+        run.memory.follows(RuleChange.CHILD_IDS_FIT)
             ? WorkflowIds.ofChild(parent, name)
             : parent + ":" + name;
     StartRecord start =
