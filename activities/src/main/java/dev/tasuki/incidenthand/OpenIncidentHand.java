@@ -16,7 +16,7 @@ import dev.tasuki.incident.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Occasion;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,21 +82,22 @@ public record OpenIncidentHand(IncidentAccess incidents, Optional<String> csirt)
   private Output join(String id, Input input, IncidentSeverity severity, Attempt attempt) {
     RunReference run = attempt.call().run();
     IncidentView view = incidents.view(run, id);
-    List<IncidentCommand> commands = new ArrayList<>();
+    // The keys are part of stored idempotency keys, and never change.
+    Map<String, IncidentCommand> commands = new LinkedHashMap<>();
     if (view.runs().stream().noneMatch(known -> known.id().equals(run.workflowId()))) {
-      commands.add(new IncidentCommand.Join(run.workflowId()));
+      commands.put("Join", new IncidentCommand.Join(run.workflowId()));
     }
     if (severity.above(view.severity())) {
-      commands.add(new IncidentCommand.SetSeverity(severity, input.why()));
+      commands.put("SetSeverity", new IncidentCommand.SetSeverity(severity, input.why()));
     }
     if (input.security() && !view.opening().security()) {
-      csirt.ifPresent(group -> commands.add(new IncidentCommand.Call(group, input.title())));
+      csirt.ifPresent(
+          group -> commands.put("Call", new IncidentCommand.Call(group, input.title())));
     }
-    for (IncidentCommand command : commands) {
+    for (var command : commands.entrySet()) {
       attempt.fence();
       var _ =
-          incidents.order(
-              run, id, command, attempt.call().token() + command.getClass().getSimpleName());
+          incidents.order(run, id, command.getValue(), attempt.call().token() + command.getKey());
     }
     return new Output(view.openedBy().equals(IncidentRecord.ofRun(run.workflowId()).name()), id);
   }

@@ -2,6 +2,7 @@ package dev.tasuki.bench;
 
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,9 @@ final class SignatureCost {
   private SignatureCost() {}
 
   static String text() {
-    Signed<Person> signed = Stage.KEYS.signer().sign(Starts.APPROVER);
+    @SignedAs("Sample")
+    record Sample(Person person) {}
+    Signed<Sample> signed = Stage.KEYS.signer().sign(new Sample(Starts.APPROVER));
     List<Double> micros = new ArrayList<>();
     for (int round = 0; round < ROUNDS * 2; round++) {
       long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();

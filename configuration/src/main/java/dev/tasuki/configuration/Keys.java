@@ -2,7 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.signature.Verifier;
 import java.util.Optional;
@@ -57,8 +57,10 @@ public record Keys(
                     "tasuki.yml names no key under keys.signing, and a starter signs everything"
                         + " that it starts; make one with: tasuki keys new"));
     Signer signer = Signer.of(key.id(), secrets.find(key.key()));
+    @SignedAs("KeyCheck")
+    record KeyCheck() {}
     try {
-      var _ = verifier.verify(signer.sign(Target.none()));
+      var _ = verifier.verify(signer.sign(new KeyCheck()));
     } catch (RunbookException e) {
       throw new RunbookException(
           RunbookError.KEY_UNUSABLE,

@@ -1,6 +1,7 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.record.Target;
 import java.time.Instant;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * @param kind {@link #NODES} or {@link #NAMESPACES}
  * @param typed what the names have to contain
  */
+@SignedAs("ChoicesRequest")
 public record ChoicesRequest(Target cluster, String kind, String typed, Instant at) {
   public static final String ACTIVITY = "tasuki.choices";
   public static final String NODES = "nodes";

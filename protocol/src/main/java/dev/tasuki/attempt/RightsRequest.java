@@ -3,10 +3,12 @@ package dev.tasuki.attempt;
 import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.record.Target;
 import java.util.List;
 
 /** Asks a worker which rights a runbook lacks on a target. The starter signs it. */
+@SignedAs("RightsRequest")
 public record RightsRequest(Target target, PinnedRunbook runbook, ClusterRoles roles) {
   public static final String ACTIVITY = "tasuki.rights";
 

@@ -148,7 +148,7 @@ public final class SignedEntries {
   /** All that is needed to check the signature elsewhere. */
   static Map<String, Object> details(Signed<?> signed, Verifier keys) {
     Map<String, Object> details = new TreeMap<>();
-    details.put("type", signed.body().getClass().getSimpleName());
+    details.put("type", Signed.nameOf(signed.body().getClass()));
     details.put("signed", signed);
     signed.keyId().flatMap(keys::publicText).ifPresent(key -> details.put("starterKey", key));
     return details;
@@ -168,7 +168,7 @@ public final class SignedEntries {
     }
     Class<? extends Record> type =
         TYPES.stream()
-            .filter(one -> one.getSimpleName().equals(details.get("type")))
+            .filter(one -> Signed.nameOf(one).equals(details.get("type")))
             .findFirst()
             .orElseThrow(IllegalArgumentException::new);
     Record body =

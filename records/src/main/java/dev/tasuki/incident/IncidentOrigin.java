@@ -2,6 +2,7 @@ package dev.tasuki.incident;
 
 import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.record.Person;
+import dev.tasuki.record.SignedAs;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param firstPeople a name that may be called → the first person whom it stands for at the opening
  * @param pagerTells whether the pager can be asked who has acknowledged a page
  */
+@SignedAs("IncidentOrigin")
 public record IncidentOrigin(
     IncidentOpening opening,
     IncidentRules rules,

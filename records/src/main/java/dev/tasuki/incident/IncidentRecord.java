@@ -2,6 +2,7 @@ package dev.tasuki.incident;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Person;
+import dev.tasuki.record.SignedAs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param gone the incident's commander and owners of duties, as far as tasuki.yml no longer has
  *     them; left out where there is none, so that earlier signatures still fit
  */
+@SignedAs("IncidentRecord")
 public record IncidentRecord(
     String incident,
     IncidentCommand command,

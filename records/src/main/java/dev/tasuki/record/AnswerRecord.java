@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param ticked numbers of the items of the checklist that are done, from 1
  * @param clickId names this one answer; the same one sent twice counts once
  */
+@SignedAs("AnswerRecord")
 public record AnswerRecord(
     String workflowId,
     String firstRunId,

@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param reason at most 1,000 characters
  * @param clickId names this one order; the same one sent twice counts once
  */
+@SignedAs("BreakerRecord")
 public record BreakerRecord(
     String target,
     String runbook,

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param proof of {@link WayOn#DONE}: where it can be seen that it was done, such as a ticket or a
  *     URL; at most {@value #LONGEST_PROOF} characters; otherwise empty
  */
+@SignedAs("CommandRecord")
 public record CommandRecord(
     String workflowId,
     String firstRunId,

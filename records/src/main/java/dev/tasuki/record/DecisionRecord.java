@@ -15,6 +15,7 @@ import java.time.Instant;
  * @param confirmation what the person typed; the name of the target where the question asks for it
  * @param breakGlass whether the person passes the gate alone, to be reviewed by another
  */
+@SignedAs("DecisionRecord")
 public record DecisionRecord(
     String workflowId,
     String firstRunId,

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param reason at most 1,000 characters; required to declare
  * @param clickId names this one order; the same one sent twice counts once
  */
+@SignedAs("FreezeRecord")
 public record FreezeRecord(
     String name,
     boolean declared,

@@ -9,5 +9,6 @@ import java.time.Instant;
  * @param note what the review came to; at most 1,000 characters, required
  * @param clickId names this one review; the same one sent twice counts once
  */
+@SignedAs("ReviewRecord")
 public record ReviewRecord(
     String workflowId, Person person, String note, String clickId, Instant at) {}

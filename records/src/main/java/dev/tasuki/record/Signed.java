@@ -15,4 +15,13 @@ public record Signed<T>(T body, Optional<String> keyId, Optional<String> signatu
   public static <T> Signed<T> unsigned(T body) {
     return new Signed<>(body, Optional.empty(), Optional.empty());
   }
+
+  /** The name under which records of a type are signed. */
+  public static String nameOf(Class<?> type) {
+    SignedAs name = type.getAnnotation(SignedAs.class);
+    if (name == null) {
+      throw new IllegalArgumentException(type + " cannot be signed; annotate it with @SignedAs");
+    }
+    return name.value();
+  }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *     where the runbooks came from folders
  * @param occasion absent for a run that belongs to nothing
  */
+@SignedAs("StartRecord")
 public record StartRecord(
     String workflowId,
     String definitionDigest,

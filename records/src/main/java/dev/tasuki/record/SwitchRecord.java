@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param reason at most 1,000 characters; required to pause
  * @param clickId names this one order; the same one sent twice counts once
  */
+@SignedAs("SwitchRecord")
 public record SwitchRecord(
     SwitchScope scope,
     String name,

@@ -12,6 +12,7 @@ import java.time.Instant;
  *     of the same id
  * @param reason required; at most 1,000 characters
  */
+@SignedAs("TakeRecord")
 public record TakeRecord(
     String key,
     String workflowId,

@@ -1,6 +1,7 @@
 package dev.tasuki.signature;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.record.Signed;
 import java.nio.charset.StandardCharsets;
 
 /** The bytes that a signature is over. */
@@ -18,7 +19,7 @@ final class SignedText {
   static byte[] of(Record body) {
     Record asRead = Json.read(Json.write(body), body.getClass());
     String text =
-        "tasuki/%s/%d\n%s".formatted(body.getClass().getSimpleName(), VERSION, Json.write(asRead));
+        "tasuki/%s/%d\n%s".formatted(Signed.nameOf(body.getClass()), VERSION, Json.write(asRead));
     return text.getBytes(StandardCharsets.UTF_8);
   }
 }

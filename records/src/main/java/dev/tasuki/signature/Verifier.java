@@ -54,7 +54,7 @@ public final class Verifier {
    *     is not known here, or not as it stands
    */
   public <T extends Record> T verify(Signed<T> signed) {
-    String what = signed.body().getClass().getSimpleName();
+    String what = Signed.nameOf(signed.body().getClass());
     Optional<String> id = signed.keyId();
     if (id.isEmpty() || signed.signature().isEmpty()) {
       throw refused("a " + what + " is not signed; starts and decisions go through the starter");

@@ -11,6 +11,7 @@ import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
 import dev.tasuki.record.WayOn;
@@ -138,7 +139,9 @@ class SignatureTest {
   /** Two types with the same components have the same text; only the type's name differs. */
   @Test
   void aSignatureOfOneTypeOfRecordFitsNoOther() {
+    @SignedAs("First")
     record First(String text) {}
+    @SignedAs("Second")
     record Second(String text) {}
     Signed<First> first = KEYS.signer().sign(new First("x"));
     assertThatThrownBy(
@@ -146,6 +149,11 @@ class SignatureTest {
                 KEYS.verifier()
                     .verify(new Signed<>(new Second("x"), first.keyId(), first.signature())))
         .isInstanceOf(RunbookException.class);
+  }
+
+  @Test
+  void aRecordWithoutAWireNameIsNotSigned() {
+    assertThatThrownBy(() -> KEYS.signer().sign(AIKO)).hasMessageContaining("@SignedAs");
   }
 
   @Test

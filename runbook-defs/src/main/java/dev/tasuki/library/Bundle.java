@@ -2,6 +2,7 @@ package dev.tasuki.library;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.yaml.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
  *     .yml}, at most 255 characters; at most {@value #MOST_FILES}, each at most 1 MiB, together at
  *     most {@value #LARGEST_BYTES} bytes
  */
+@SignedAs("Bundle")
 public record Bundle(
     int format, String commit, Instant madeAt, String digest, SortedMap<String, String> files) {
   public static final int FORMAT = 1;

@@ -123,10 +123,10 @@ public final class JournalledSwitches implements SwitchboardCopies {
   private static Optional<Signed<?>> order(JournalEntry entry) {
     Object signed = entry.details().getOrDefault("signed", "");
     Object type = entry.details().get("type");
-    if (SwitchRecord.class.getSimpleName().equals(type)) {
+    if (Signed.nameOf(SwitchRecord.class).equals(type)) {
       return Optional.of(Json.convert(Map.of("signed", signed), SwitchOrder.class).signed());
     }
-    if (FreezeRecord.class.getSimpleName().equals(type)) {
+    if (Signed.nameOf(FreezeRecord.class).equals(type)) {
       return Optional.of(Json.convert(Map.of("signed", signed), FreezeOrder.class).signed());
     }
     return Optional.empty();

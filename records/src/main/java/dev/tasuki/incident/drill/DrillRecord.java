@@ -1,6 +1,7 @@
 package dev.tasuki.incident.drill;
 
 import dev.tasuki.record.Person;
+import dev.tasuki.record.SignedAs;
 import java.time.Instant;
 
 /**
@@ -8,6 +9,7 @@ import java.time.Instant;
  *
  * @param organisers the group, with {@code @}, that alone sees its faults
  */
+@SignedAs("DrillRecord")
 public record DrillRecord(
     String id, DrillScenario scenario, Person organiser, String organisers, Instant at) {
   /** The name under which a drill speaks in its incident, so that no organiser is given away. */

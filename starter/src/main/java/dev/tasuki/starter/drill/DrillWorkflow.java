@@ -30,21 +30,21 @@ public interface DrillWorkflow {
   void run(Played earlier);
 
   /** Is ignored while another drill is on, and where this one has been played. */
-  @SignalMethod
+  @SignalMethod(name = "play")
   void play(Signed<DrillRecord> drill);
 
   /** Is ignored unless the word is that of the drill that is on. */
-  @SignalMethod
+  @SignalMethod(name = "abort")
   void abort(String word, String by);
 
-  @QueryMethod
+  @QueryMethod(name = "abortedBy")
   boolean abortedBy(String word);
 
   /** Whether the drill of this incident is on, and has said that the person is away. */
-  @QueryMethod
+  @QueryMethod(name = "absent")
   boolean absent(String incident, String person);
 
-  @QueryMethod
+  @QueryMethod(name = "drills")
   Played drills();
 
   /** Drills, the newest first. */

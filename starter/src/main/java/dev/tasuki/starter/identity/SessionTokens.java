@@ -4,6 +4,7 @@ import dev.tasuki.api.SessionAnswer;
 import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
 import dev.tasuki.signature.Signer;
 import dev.tasuki.signature.Verifier;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ final class SessionTokens {
   private final Verifier verifier;
 
   /** Text, so that nothing is parsed before its signature is checked. */
+  @SignedAs("SessionText")
   record SessionText(String json) {}
 
   record Session(OidcLogin login, Instant expires) {}

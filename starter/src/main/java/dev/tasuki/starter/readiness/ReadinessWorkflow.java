@@ -4,6 +4,7 @@ import dev.tasuki.api.ReadinessReport;
 import dev.tasuki.api.ReadinessReport.Obstacle;
 import dev.tasuki.attempt.RightsRequest;
 import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
@@ -19,7 +20,7 @@ public interface ReadinessWorkflow {
   @WorkflowMethod(name = TYPE)
   void run(Night night);
 
-  @QueryMethod
+  @QueryMethod(name = "report")
   ReadinessReport report();
 
   /**
@@ -48,17 +49,21 @@ public interface ReadinessWorkflow {
   record Checked(boolean wasRun, List<Obstacle> found) {}
 
   /** What the starter does for it. */
-  @ActivityInterface(namePrefix = "tasuki.readiness.")
+  @ActivityInterface
   interface Steps {
+    @ActivityMethod(name = "tasuki.readiness.Next")
     Next next(Turn last);
 
     /** Fails until the run of the pair has got as far as it can. */
+    @ActivityMethod(name = "tasuki.readiness.Check")
     Checked check(Turn turn);
 
     /** Cancels the run of the pair if it is open, and says whether it was. */
+    @ActivityMethod(name = "tasuki.readiness.End")
     boolean end(Turn turn);
 
     /** False for a night that is not the last one. */
+    @ActivityMethod(name = "tasuki.readiness.Tell")
     boolean tell(ReadinessReport report);
   }
 }

@@ -1,0 +1,199 @@
+package dev.tasuki.e2e.upgrade;
+
+import static dev.tasuki.e2e.upgrade.ProductClasses.annotatedWith;
+import static dev.tasuki.e2e.upgrade.ProductClasses.named;
+
+import com.fasterxml.jackson.databind.JavaType;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.attempt.Announced;
+import dev.tasuki.attempt.Announcement;
+import dev.tasuki.attempt.BreakerNotice;
+import dev.tasuki.attempt.BreakerTold;
+import dev.tasuki.attempt.Canceller;
+import dev.tasuki.attempt.ChoicesRequest;
+import dev.tasuki.attempt.EvidenceReference;
+import dev.tasuki.attempt.EvidenceRequest;
+import dev.tasuki.attempt.FailureDetails;
+import dev.tasuki.attempt.GatePolicy;
+import dev.tasuki.attempt.GateRequest;
+import dev.tasuki.attempt.IncidentCard;
+import dev.tasuki.attempt.IncidentDelivery;
+import dev.tasuki.attempt.IncidentPosted;
+import dev.tasuki.attempt.IncidentTold;
+import dev.tasuki.attempt.LockAnswer;
+import dev.tasuki.attempt.LockRequest;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.NoticeRequest;
+import dev.tasuki.attempt.NoticeTold;
+import dev.tasuki.attempt.PageAnswers;
+import dev.tasuki.attempt.PageRequest;
+import dev.tasuki.attempt.Paged;
+import dev.tasuki.attempt.PagedCalls;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.attempt.ReviewAsked;
+import dev.tasuki.attempt.RightsRequest;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.attempt.SwitchWait;
+import dev.tasuki.attempt.SwitchWaits;
+import dev.tasuki.attempt.TargetRequest;
+import dev.tasuki.blockkit.StartOffer;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.checkup.CheckupReport;
+import dev.tasuki.lock.LockMemo;
+import dev.tasuki.record.BrokenGate;
+import dev.tasuki.record.QuestionReference;
+import dev.tasuki.record.Signed;
+import dev.tasuki.record.SignedAs;
+import dev.tasuki.record.Target;
+import dev.tasuki.runmessage.StepReference;
+import dev.tasuki.switchboard.Switchboard;
+import dev.tasuki.workflow.RunInput;
+import dev.tasuki.workflow.RunMemo;
+import dev.tasuki.workflow.RunOperations;
+import dev.tasuki.workflow.RunOutcome;
+import dev.tasuki.workflow.Waiting;
+import io.temporal.activity.ActivityInterface;
+import io.temporal.activity.ActivityMethod;
+import io.temporal.workflow.QueryMethod;
+import io.temporal.workflow.SignalMethod;
+import io.temporal.workflow.UpdateMethod;
+import io.temporal.workflow.WorkflowInterface;
+import io.temporal.workflow.WorkflowMethod;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Where stored values begin, by names that do not depend on those of classes. */
+final class StoredRoots {
+  private final SortedMap<String, JavaType> roots = new TreeMap<>();
+
+  private StoredRoots() {}
+
+  static SortedMap<String, JavaType> all() {
+    StoredRoots all = new StoredRoots();
+    annotatedWith(SignedAs.class).forEach(type -> all.add("signed " + Signed.nameOf(type), type));
+    annotatedWith(WorkflowInterface.class).forEach(type -> all.workflow(typeOf(type), type));
+    all.workflow("run", RunOperations.class);
+    annotatedWith(ActivityInterface.class).forEach(all::activities);
+    StandardCatalogue.get().all().forEach(all::action);
+    Arrays.stream(Kind.values()).forEach(kind -> all.add("kind " + kind.word(), kind.flat()));
+    all.untypedActivities();
+    all.others();
+    return all.roots;
+  }
+
+  private void add(String name, Type type) {
+    if (roots.put(name, StoredName.typeOf(type)) != null) {
+      throw new AssertionError("two roots are named " + name);
+    }
+  }
+
+  private void call(String name, Type result, Type... arguments) {
+    add(name + " result", result);
+    for (int i = 0; i < arguments.length; i++) {
+      add(name + " argument " + i, arguments[i]);
+    }
+  }
+
+  private void call(String name, Method method) {
+    call(name, method.getGenericReturnType(), method.getGenericParameterTypes());
+  }
+
+  private static String typeOf(Class<?> workflow) {
+    Method main =
+        Arrays.stream(workflow.getMethods())
+            .filter(method -> method.isAnnotationPresent(WorkflowMethod.class))
+            .findFirst()
+            .orElseThrow();
+    return explicit(main.getAnnotation(WorkflowMethod.class).name(), main);
+  }
+
+  private void workflow(String type, Class<?> workflow) {
+    for (Method method : workflow.getMethods()) {
+      for (var annotation : method.getAnnotations()) {
+        Optional<String> handler =
+            switch (annotation) {
+              case WorkflowMethod _ -> Optional.of("");
+              case SignalMethod it -> Optional.of(" signal " + explicit(it.name(), method));
+              case QueryMethod it -> Optional.of(" query " + explicit(it.name(), method));
+              case UpdateMethod it -> Optional.of(" update " + explicit(it.name(), method));
+              default -> Optional.empty();
+            };
+        handler.ifPresent(name -> call("workflow " + type + name, method));
+      }
+    }
+  }
+
+  private void activities(Class<?> activities) {
+    for (Method method : activities.getMethods()) {
+      if (!Modifier.isStatic(method.getModifiers())) {
+        ActivityMethod named = method.getAnnotation(ActivityMethod.class);
+        call("activity " + explicit(named == null ? "" : named.name(), method), method);
+      }
+    }
+  }
+
+  private static String explicit(String name, Method method) {
+    if (name.isEmpty()) {
+      throw new AssertionError("Temporal would store the Java name; give a name to " + method);
+    }
+    return name;
+  }
+
+  private void action(ActionContract<?, ?> contract) {
+    call("action " + contract.name(), contract.output(), contract.input());
+  }
+
+  private void activity(String name, Class<?> argument, Class<?> result) {
+    call("activity " + name, result, argument);
+  }
+
+  private void untypedActivities() {
+    activity("of an action", ActionCall.class, ActionAnswer.class);
+    activity(ActivityNames.lookOf("action"), ActionCall.class, Look.class);
+    activity(ActivityNames.probeOf("action"), ActionCall.class, ProbeAnswer.class);
+    activity(ActivityNames.GATE_POLICY, GateRequest.class, GatePolicy.class);
+    activity(ActivityNames.ANNOUNCE, Announcement.class, Announced.class);
+    activity(ActivityNames.TARGET, TargetRequest.class, Target.class);
+    activity(ActivityNames.LOCK, LockRequest.class, LockAnswer.class);
+    activity(ActivityNames.EVIDENCE, EvidenceRequest.class, EvidenceReference.class);
+    activity(ActivityNames.PAGE, PageRequest.class, Paged.class);
+    activity(ActivityNames.REVIEW, BrokenGate.class, ReviewAsked.class);
+    activity(ActivityNames.CANCELLER, RunReference.class, Canceller.class);
+    activity(ActivityNames.SWITCHES, SwitchWait.class, SwitchWaits.class);
+    activity(ActivityNames.BREAKER, BreakerNotice.class, BreakerTold.class);
+    activity(ActivityNames.NOTICE, NoticeRequest.class, NoticeTold.class);
+    activity(ActivityNames.INCIDENT_CARD, IncidentCard.class, IncidentPosted.class);
+    activity(ActivityNames.INCIDENT_NOTICE, IncidentDelivery.class, IncidentTold.class);
+    activity(ActivityNames.INCIDENT_PAGES, PagedCalls.class, PageAnswers.class);
+    activity(RightsRequest.ACTIVITY, RightsRequest.Sent.class, RightsRequest.Lacking.class);
+    activity(ChoicesRequest.ACTIVITY, ChoicesRequest.Call.class, ChoicesRequest.Listed.class);
+  }
+
+  private void others() {
+    call("workflow run", RunOutcome.class, RunInput.class);
+    add("failure details", FailureDetails.class);
+    add("memo " + RunMemo.WAITING, Waiting.class);
+    add("memo " + LockMemo.KEY, LockMemo.class);
+    add("payload label", named("ProofLabel"));
+    add("payload reference", named("StoredPayload"));
+    add("journal line", named("StoredEntry"));
+    add("journal spool", named("SpooledEntry"));
+    add("journal head", named("SignedHead.Head"));
+    add("journal switches", Switchboard.class);
+    add("session", named("SessionTokens.Session"));
+    add("doctor report", CheckupReport.class);
+    add("slack start offer", StartOffer.class);
+    add("slack start plan", named("StartDialog.Shown"));
+    add("slack step", StepReference.class);
+    add("slack approval request", QuestionReference.class);
+  }
+}
