@@ -13,6 +13,7 @@ import dev.tasuki.incident.IncidentOpening;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Occasion;
@@ -56,7 +57,7 @@ public record OpenIncidentHand(IncidentAccess incidents, Optional<String> csirt)
     if (there.isPresent()) {
       return Prepared.change(
           Map.of(),
-          List.of("joins the open incident"),
+          List.of(Text.of("incident.joins")),
           () -> join(there.get(), input, severity, attempt));
     }
     IncidentOpening opening =
@@ -72,7 +73,7 @@ public record OpenIncidentHand(IncidentAccess incidents, Optional<String> csirt)
             input.detected().or(() -> Optional.of(call.lineage().since())));
     return Prepared.change(
         Map.of(),
-        List.of("opens an incident of %s, which calls people".formatted(severity.word())),
+        List.of(Text.of("incident.opens", severity.word())),
         () -> {
           attempt.fence();
           return new Output(true, incidents.open(call.run(), opening, call.token()));

@@ -63,7 +63,7 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
         .forEach(
             member ->
                 deliveries.miss(
-                    "%s was not phoned, since at most %d people are phoned at once"
+                    "%s was not phoned, since at most %d responders are phoned at once"
                         .formatted(member.name(), MOST_CALLS)));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       members.stream()
