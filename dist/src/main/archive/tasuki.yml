@@ -6,7 +6,7 @@ temporal:
   address: localhost:7233            # <-- host:port of your Temporal server
   namespace: default                 # <-- the namespace that Tasuki's runs are in
 
-links:                               # what people click in messages
+links:                               # the links in messages
   temporal-ui: http://localhost:8233 # <-- Temporal's Web UI
   starter: http://localhost:8080     # <-- where users reach the starter
 
@@ -45,7 +45,7 @@ policy:
 #   verifying:
 #     - { id: starter-2026-11, public: "…" }
 
-# slack:                             # questions and answers in Slack
+# slack:                             # approval requests and answers in Slack
 #   channel: C0123ABCD
 #   team: T0123ABCD
 #   bot-token: env:SLACK_BOT_TOKEN

@@ -85,7 +85,7 @@ final class ErrorsPage {
         + " with nobody doing anything.\n\n"
         + "| code | name | category | passing | meaning |\n| --- | --- | --- | --- | --- |\n"
         + rows
-        + "\n## Mistakes in runbooks, and their mend\n\n"
+        + "\n## Mistakes in runbooks, and how to fix them\n\n"
         + "Each from a test of the checker.\n\n"
         + examples.entrySet().stream()
             .map(entry -> section(entry.getKey(), entry.getValue()))

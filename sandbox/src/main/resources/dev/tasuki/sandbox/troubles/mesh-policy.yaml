@@ -11,7 +11,7 @@ arrange:
       kind: AuthorizationPolicy
       metadata: { namespace: denied-$ROUND, name: no-batch, annotations: { owner: shop } }
       spec: { action: DENY, rules: [{}] }
-controllers:                              # the people who mend it meanwhile
+controllers:                              # its owners, who fix it meanwhile
   - each: /apis/security.istio.io/v1/namespaces/denied-$ROUND/authorizationpolicies
     when: vars.it.metadata.annotations["istio.io/dry-run"] == "true" && size(vars.it.spec.rules[0]) == 0
     patch: { spec: { rules: [{ from: [{ source: { namespaces: [batch] } }] }] } }

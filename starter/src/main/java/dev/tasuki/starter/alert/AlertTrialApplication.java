@@ -98,7 +98,7 @@ public final class AlertTrialApplication {
       line(
           "",
           text(
-              configured ? "trial.configured" : "trial.unconfigured",
+              configured ? "test.configured" : "test.unconfigured",
               integration.name(),
               integration.source()));
     }
@@ -120,13 +120,13 @@ public final class AlertTrialApplication {
     }
     out.println();
     if (tried.triggers().isEmpty()) {
-      line("  ", text("trial." + tried.status()));
+      line("  ", text("test." + tried.status()));
     }
     for (TriggerResult one : tried.triggers()) {
       line(
           "  ",
           text(
-              one.starts() ? "trial.starts" : "trial.nothing",
+              one.starts() ? "test.starts" : "test.nothing",
               one.runbook(),
               one.trigger(),
               one.target(),
