@@ -30,7 +30,7 @@ final class IncidentRoutes {
   List<IncidentView> list(HttpRequest<?> request) {
     String all = request.getParameters().getFirst("all").orElse("false");
     if (!List.of("true", "false").contains(all)) {
-      throw RequestBodies.Fields.wrong("all", all, "true or false");
+      throw BodyFields.wrong("all", all, "true or false");
     }
     return incidents.list(ApiAuthentication.personOf(request), all.equals("true"));
   }
@@ -38,7 +38,7 @@ final class IncidentRoutes {
   @Post
   @Consumes(MediaType.ALL)
   IncidentView open(HttpRequest<?> request, @Body byte[] body) {
-    OpenIncidentRequest open = IncidentBodies.open(body);
+    OpenIncidentRequest open = RequestBodies.openIncident(body);
     return incidents.open(ApiAuthentication.personOf(request), open.opening(), open.clickId());
   }
 
@@ -50,7 +50,7 @@ final class IncidentRoutes {
   @Post("/{id}/commands")
   @Consumes(MediaType.ALL)
   Answer order(HttpRequest<?> request, String id, @Body byte[] body) {
-    IncidentRequest order = IncidentBodies.order(body);
+    IncidentRequest order = RequestBodies.incidentCommand(body);
     return incidents.order(
         ApiAuthentication.personOf(request), id, order.command(), order.clickId());
   }

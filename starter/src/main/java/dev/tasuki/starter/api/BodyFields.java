@@ -1,0 +1,188 @@
+package dev.tasuki.starter.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.json.Json;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Verdict;
+import dev.tasuki.record.WayOn;
+import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.starter.text.Bounded;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The fields of a JSON body, read with messages for the user who wrote it. */
+record BodyFields(ObjectNode node) {
+  private static final String OBJECT = "an object of names and values";
+  private static final Map<Class<?>, String> EXPECTED =
+      Map.of(
+          Verdict.class, "approve or deny", WayOn.class, "retry, skip, done, undo, abort or pass");
+
+  /** The body may have only fields that the request has. */
+  static BodyFields of(byte[] body, Class<? extends Record> request) {
+    List<String> known = names(request);
+    JsonNode root;
+    try {
+      root = Json.mapper().readTree(BodyLimit.check(body));
+    } catch (JsonProcessingException e) {
+      throw new RunbookException(RunbookError.USAGE_WRONG, "the body is no JSON; send an object");
+    } catch (IOException e) {
+      throw new RunbookException(RunbookError.USAGE_WRONG, "the body is no UTF-8 text");
+    }
+    if (!(root instanceof ObjectNode object)) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG, "the body is no JSON object; expected one with " + known);
+    }
+    return of(object, request);
+  }
+
+  static BodyFields of(ObjectNode object, Class<? extends Record> request) {
+    List<String> known = names(request);
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      if (!known.contains(field.getKey())) {
+        throw new RunbookException(
+            RunbookError.USAGE_WRONG,
+            "the body has a field \""
+                + Bounded.line(field.getKey(), 60)
+                + "\"; expected only "
+                + String.join(", ", known));
+      }
+    }
+    return new BodyFields(object);
+  }
+
+  /** A value for each component. A missing text, list, number or flag is empty, 0 or false. */
+  Map<String, Object> valuesOf(Class<? extends Record> request, UnaryOperator<String> clean) {
+    Map<String, Object> values = new TreeMap<>();
+    for (RecordComponent component : request.getRecordComponents()) {
+      String name = component.getName();
+      JavaType type = Json.mapper().constructType(component.getGenericType());
+      values.put(
+          name,
+          type.hasRawClass(String.class) ? clean.apply(textOrDefault(name)) : value(name, type));
+    }
+    return values;
+  }
+
+  private String textOrDefault(String name) {
+    return name.equals("clickId") ? clickId() : text(name).orElse("");
+  }
+
+  private Object value(String name, JavaType type) {
+    Class<?> raw = type.getRawClass();
+    if (raw == boolean.class || holds(type, Boolean.class)) {
+      return find(name, JsonNode::isBoolean, "true or false")
+          .map(JsonNode::asBoolean)
+          .orElse(false);
+    }
+    if (raw == int.class) {
+      return find(name, JsonNode::isInt, "a whole number").map(JsonNode::asInt).orElse(0);
+    }
+    if (raw == Optional.class) {
+      return text(name).map(text -> holds(type, Instant.class) ? moment(name, text) : text);
+    }
+    if (raw == List.class) {
+      return holds(type, Integer.class)
+          ? items(name, JsonNode::isInt, "a list of whole numbers")
+          : items(name, JsonNode::isTextual, "a list of names");
+    }
+    if (raw == SortedMap.class) {
+      return find(name, JsonNode::isObject, OBJECT).map(Json::tree).orElseGet(TreeMap::new);
+    }
+    return raw == Instant.class ? moment(name, required(name)) : choice(name, raw);
+  }
+
+  private static boolean holds(JavaType container, Class<?> content) {
+    return container.containedTypeOrUnknown(0).hasRawClass(content);
+  }
+
+  private Object choice(String name, Class<?> type) {
+    String word = required(name);
+    List<String> words =
+        Stream.of(type.getEnumConstants()).map(one -> Json.convert(one, String.class)).toList();
+    Optional<?> found =
+        type == IncidentSeverity.class
+            ? IncidentSeverity.of(word)
+            : Optional.of(word).filter(words::contains);
+    return found.orElseThrow(
+        () -> wrong(name, word, EXPECTED.getOrDefault(type, String.join(", ", words))));
+  }
+
+  private static Instant moment(String name, String text) {
+    try {
+      return OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeParseException e) {
+      throw wrong(name, text, "a moment with its zone, such as 2026-11-22T09:00:00Z");
+    }
+  }
+
+  ObjectNode object(String name) {
+    JsonNode value = node.path(name);
+    if (value instanceof ObjectNode object) {
+      return object;
+    }
+    throw value.isMissingNode() ? missing(name) : wrong(name, value.toString(), OBJECT);
+  }
+
+  String required(String name) {
+    return text(name).filter(text -> !text.isBlank()).orElseThrow(() -> missing(name));
+  }
+
+  private static RunbookException missing(String name) {
+    return new RunbookException(RunbookError.USAGE_WRONG, "the body has no \"" + name + "\"");
+  }
+
+  private static List<String> names(Class<? extends Record> request) {
+    return Arrays.stream(request.getRecordComponents()).map(RecordComponent::getName).toList();
+  }
+
+  /** A new one where the caller sent none. */
+  String clickId() {
+    return text("clickId").orElseGet(() -> UUID.randomUUID().toString());
+  }
+
+  /** Empty where the field is missing or null; a value that does not fit is refused. */
+  private Optional<JsonNode> find(String name, Predicate<JsonNode> fits, String expected) {
+    JsonNode value = node.path(name);
+    if (value.isMissingNode() || value.isNull()) {
+      return Optional.empty();
+    }
+    if (!fits.test(value)) {
+      throw wrong(name, value.toString(), expected);
+    }
+    return Optional.of(value);
+  }
+
+  private List<JsonNode> items(String name, Predicate<JsonNode> fits, String expected) {
+    return find(name, list -> list.isArray() && list.valueStream().allMatch(fits), expected)
+        .map(list -> list.valueStream().toList())
+        .orElse(List.of());
+  }
+
+  private Optional<String> text(String name) {
+    return find(name, JsonNode::isTextual, "text").map(JsonNode::asText);
+  }
+
+  static RunbookException wrong(String name, String value, String expected) {
+    return new RunbookException(
+        RunbookError.USAGE_WRONG,
+        "\"" + name + "\" is \"" + Bounded.line(value, 60) + "\"; expected " + expected);
+  }
+}
