@@ -7,7 +7,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import java.nio.charset.StandardCharsets;
 
-/** The description of the API, which a test holds against the routes. */
+/** Serves the description of the API. {@code OpenApiTest} generates its schemas. */
 @Controller("/openapi.yml")
 final class OpenApiRoute {
   @Get(produces = MediaType.APPLICATION_YAML)

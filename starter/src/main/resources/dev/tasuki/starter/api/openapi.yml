@@ -3,7 +3,7 @@ info:
   title: Tasuki
   version: "1"
   description: >-
-    Starts, shows and decides runs: the same as the command line. Bodies are at most 1 MiB. Every
+    Starts, shows and approves runs, as the command line does. Bodies are at most 1 MiB. Every
     error is application/problem+json with a code.
 security:
   - token: []
@@ -19,7 +19,7 @@ paths:
           schema: { type: string }
       responses:
         "200":
-          description: By id
+          description: Sorted by id
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/RunbookSummary" } }
@@ -27,7 +27,7 @@ paths:
   /api/v1/plans:
     post:
       operationId: planRun
-      summary: What a start would do; nothing is started
+      summary: Previews a run without starting it
       requestBody:
         required: true
         content:
@@ -35,7 +35,7 @@ paths:
             schema: { $ref: "#/components/schemas/StartRequest" }
       responses:
         "200":
-          description: Steps, targets, risks, questions and who may answer them, and undo
+          description: Steps, targets, risks, gates with their approvers, and rollback
           content:
             application/json:
               schema: { $ref: "#/components/schemas/PlanAnswer" }
@@ -47,19 +47,19 @@ paths:
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/RunState" } }
         - { name: target, in: query, schema: { type: string } }
-        - { name: person, in: query, description: "Who asked for them: a person, or an integration such as alert:main.", schema: { type: string } }
-        - { name: since, in: query, description: "They began then or later: a time, or how long ago.", schema: { type: string, examples: ["2h", "2026-12-18T15:00:00+09:00"] } }
-        - { name: until, in: query, description: They began then or earlier., schema: { type: string } }
+        - { name: person, in: query, description: "The requester: a user, or an integration such as alert:main.", schema: { type: string } }
+        - { name: since, in: query, description: "Only runs started since then: a time, or how long ago.", schema: { type: string, examples: ["2h", "2026-12-18T15:00:00+09:00"] } }
+        - { name: until, in: query, description: Only runs started until then., schema: { type: string } }
         - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 1 } }
       responses:
         "200":
-          description: As Temporal's visibility knows them, a moment behind
+          description: From Temporal's visibility store, which may lag briefly
           headers:
             Tasuki-Next-Page:
-              description: Where there are more, the number of the next page.
+              description: The number of the next page, if there is one.
               schema: { type: integer }
             Tasuki-Missing-Attribute:
-              description: Where runs of a state or target were asked for and Temporal's namespace lacks this search attribute. Only its first 2,000 runs were looked at then, open ones first.
+              description: The search attribute that the filter needs and Temporal's namespace lacks. Only the first 2,000 runs were searched, open ones first.
               schema: { type: string }
           content:
             application/json:
@@ -71,7 +71,7 @@ paths:
       parameters:
         - name: Idempotency-Key
           in: header
-          description: The same key of the same caller, runbook and target is the same run. A system that sends it with another mode or other parameters gets 422.
+          description: The same key with the same caller, runbook and target gives the same run. A system that sends it with another mode or other parameters gets 422.
           schema: { type: string }
       requestBody:
         required: true
@@ -80,7 +80,7 @@ paths:
             schema: { $ref: "#/components/schemas/StartRequest" }
       responses:
         "202":
-          description: Temporal has it
+          description: Temporal has accepted the run
           content:
             application/json:
               schema: { $ref: "#/components/schemas/StartAnswer" }
@@ -93,7 +93,7 @@ paths:
       summary: One run
       responses:
         "200":
-          description: What is wrong, changed so far, now, waiting for whom
+          description: Its state, its changes so far, and what it is waiting for
           content:
             application/json:
               schema: { $ref: "#/components/schemas/RunPage" }
@@ -103,7 +103,7 @@ paths:
       - $ref: "#/components/parameters/Run"
     post:
       operationId: decide
-      summary: Answers an open gate
+      summary: Approves or denies an open approval request
       requestBody:
         required: true
         content:
@@ -111,7 +111,7 @@ paths:
             schema: { $ref: "#/components/schemas/DecisionRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -129,7 +129,7 @@ paths:
             schema: { $ref: "#/components/schemas/AnswerRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -139,7 +139,7 @@ paths:
       - $ref: "#/components/parameters/Run"
     get:
       operationId: getReview
-      summary: What was passed by break-glass, and whether another person has reviewed it
+      summary: The break-glass approvals of a run, and their review
       responses:
         "200":
           description: The gates, in order, and the review once there is one
@@ -149,21 +149,15 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
     post:
       operationId: review
-      summary: A second person's review of it
+      summary: Records a second user's review of a break-glass approval
       requestBody:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [note]
-              properties:
-                note: { type: string, minLength: 1, maxLength: 1000 }
-                clickId: { $ref: "#/components/schemas/ClickId" }
+            schema: { $ref: "#/components/schemas/ReviewRequest" }
       responses:
         "200":
-          description: It counts, or had been reviewed
+          description: Accepted, or already reviewed
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -173,7 +167,7 @@ paths:
       - $ref: "#/components/parameters/Run"
     post:
       operationId: command
-      summary: Moves a held run on, or aborts a run
+      summary: Continues a held run, or aborts a run
       requestBody:
         required: true
         content:
@@ -181,7 +175,7 @@ paths:
             schema: { $ref: "#/components/schemas/CommandRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -189,7 +183,7 @@ paths:
   /api/v1/incidents:
     get:
       operationId: listIncidents
-      summary: The incidents that the caller may know of, the newest first
+      summary: The incidents that the caller may see, the newest first
       parameters:
         - { name: all, in: query, schema: { type: boolean, default: false }, description: Also those closed within 400 days. }
       responses:
@@ -201,7 +195,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
     post:
       operationId: openIncident
-      summary: Opens an incident, which the caller then commands
+      summary: Opens an incident, with the caller as incident commander
       requestBody:
         required: true
         content:
@@ -209,7 +203,7 @@ paths:
             schema: { $ref: "#/components/schemas/OpenIncidentRequest" }
       responses:
         "200":
-          description: The incident that this click has opened
+          description: The incident that this request has opened
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Incident" }
@@ -232,7 +226,7 @@ paths:
       - { name: id, in: path, required: true, schema: { type: string }, description: "Such as INC-2026-0142, or 142." }
     post:
       operationId: commandIncident
-      summary: Says something to an incident
+      summary: Sends a command to an incident
       requestBody:
         required: true
         content:
@@ -240,7 +234,7 @@ paths:
             schema: { $ref: "#/components/schemas/IncidentRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -248,7 +242,7 @@ paths:
   /api/v1/schedules:
     get:
       operationId: listSchedules
-      summary: What the clock starts
+      summary: The schedules
       responses:
         "200":
           description: Those whose runs the caller may view
@@ -266,7 +260,7 @@ paths:
             schema: { $ref: "#/components/schemas/ScheduleRequest" }
       responses:
         "200":
-          description: It is done
+          description: Done
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -274,7 +268,7 @@ paths:
   /api/v1/readiness:
     get:
       operationId: getReadiness
-      summary: What would not work, as the last night found it
+      summary: The problems that the last nightly check found
       responses:
         "200":
           description: With the findings that the caller may view
@@ -285,11 +279,11 @@ paths:
   /api/v1/issuers:
     get:
       operationId: listIssuers
-      summary: Where people log in
+      summary: Where users log in
       security: []
       responses:
         "200":
-          description: The OpenID providers that know people
+          description: The OpenID providers for users
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/LoginIssuer" } }
@@ -297,7 +291,7 @@ paths:
   /api/v1/sessions:
     post:
       operationId: beginSession
-      summary: Exchanges the bearer token, a person's OIDC token, for a session
+      summary: Exchanges the bearer token, a user's OIDC token, for a session
       responses:
         "200":
           description: A bearer token that expires
@@ -316,10 +310,10 @@ paths:
           description: Who has each, since when, what that run does, and who waits, in order
           headers:
             Tasuki-Next-Page:
-              description: Where there are more, the number of the next page.
+              description: The number of the next page, if there is one.
               schema: { type: integer }
             Tasuki-Left-Out:
-              description: Where the list is cut, how many come after it.
+              description: The number of omitted entries, if the list is truncated.
               schema: { type: integer }
           content:
             application/json:
@@ -328,22 +322,15 @@ paths:
   /api/v1/locks/take:
     post:
       operationId: takeLock
-      summary: Takes a lock from a run that waits for people; the next one in the queue has it then
+      summary: Takes a lock from a run that is waiting for a responder, and gives it to the next run
       requestBody:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [key, reason]
-              properties:
-                key: { type: string, minLength: 1, description: "With the target in front, such as prod-a/nodes." }
-                reason: { type: string, minLength: 1, maxLength: 1000 }
-                clickId: { $ref: "#/components/schemas/ClickId" }
+            schema: { $ref: "#/components/schemas/TakeLockRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -351,7 +338,7 @@ paths:
   /api/v1/codec/decode:
     post:
       operationId: decodePayloads
-      summary: Temporal's codec protocol. Opens the encrypted and stored values of runs that the caller may view
+      summary: Temporal's codec protocol. Decodes the encrypted and stored values of runs that the caller may view
       requestBody:
         required: true
         content:
@@ -359,7 +346,7 @@ paths:
             schema: { $ref: "#/components/schemas/TemporalPayloads" }
       responses:
         "200":
-          description: The payloads in the same order; those that were not opened are unchanged
+          description: The payloads in the same order; those that were not decoded are unchanged
           content:
             application/json:
               schema: { $ref: "#/components/schemas/TemporalPayloads" }
@@ -385,7 +372,7 @@ paths:
             schema: { $ref: "#/components/schemas/SwitchRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -401,7 +388,7 @@ paths:
             schema: { $ref: "#/components/schemas/FreezeRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -409,15 +396,15 @@ paths:
   /api/v1/incidents/{id}/report:
     get:
       operationId: reportOfIncident
-      summary: The report of ten fields; once signed, as it was then
+      summary: The incident report; once signed, the signed version
       parameters:
-        - { name: id, in: path, required: true, description: "Whole id, or its number.", schema: { type: string } }
+        - { name: id, in: path, required: true, description: "The full id, or its number.", schema: { type: string } }
         - { $ref: "#/components/parameters/PaperFormat" }
         - { $ref: "#/components/parameters/PaperLanguage" }
         - { $ref: "#/components/parameters/PaperZone" }
       responses:
         "200":
-          description: In JSON the ten fields are occurred, detected, cause, scope, course, timeTaken, recovery, prevention, evidence and reports. Beside them stand overview and changes
+          description: In JSON the ten fields are occurred, detected, cause, scope, course, timeTaken, recovery, prevention, evidence and reports. It also has overview and changes
           content:
             application/json:
               schema: { type: object, additionalProperties: true }
@@ -429,10 +416,10 @@ paths:
   /api/v1/incidents/{id}/summary:
     get:
       operationId: summaryOfIncident
-      summary: For whoever joins late
+      summary: A summary for responders who join late
       parameters:
-        - { name: id, in: path, required: true, description: "Whole id, or its number.", schema: { type: string } }
-        - { name: worded, in: query, description: Has the configured model word it as well., schema: { type: boolean } }
+        - { name: id, in: path, required: true, description: "The full id, or its number.", schema: { type: string } }
+        - { name: worded, in: query, description: Adds a summary written by the configured model., schema: { type: boolean } }
         - { $ref: "#/components/parameters/PaperFormat" }
         - { $ref: "#/components/parameters/PaperLanguage" }
         - { $ref: "#/components/parameters/PaperZone" }
@@ -450,10 +437,10 @@ paths:
   /api/v1/incident-figures:
     get:
       operationId: figuresOfIncidents
-      summary: Response times, runs by runbook and load by person
+      summary: Incident metrics, with response times, runs by runbook and load by responder
       parameters:
         - { name: from, in: query, description: The first day; by default that of this quarter., schema: { type: string, format: date } }
-        - { name: until, in: query, description: The day after the last; by default three months on., schema: { type: string, format: date } }
+        - { name: until, in: query, description: The day after the last; by default three months later., schema: { type: string, format: date } }
         - { $ref: "#/components/parameters/PaperFormat" }
         - { $ref: "#/components/parameters/PaperLanguage" }
         - { $ref: "#/components/parameters/PaperZone" }
@@ -474,14 +461,14 @@ paths:
       summary: The last drills of all marked targets, the newest first; for organisers
       responses:
         "200":
-          description: How far each has come, and its score
+          description: The progress and score of each
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/DrillProgress" } }
         default: { $ref: "#/components/responses/Problem" }
     post:
       operationId: startDrill
-      summary: Plays a scenario; for organisers
+      summary: Starts a drill from a scenario; for organisers
       requestBody:
         required: true
         content:
@@ -489,7 +476,7 @@ paths:
             schema: { $ref: "#/components/schemas/DrillRequest" }
       responses:
         "200":
-          description: It has begun, or had begun
+          description: Started, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/DrillProgress" }
@@ -505,7 +492,7 @@ paths:
             schema: { $ref: "#/components/schemas/DrillAbortRequest" }
       responses:
         "200":
-          description: It ends, and everything is put back
+          description: The drill ends, and its changes are rolled back
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -513,10 +500,10 @@ paths:
   /api/v1/breakers:
     get:
       operationId: listBreakers
-      summary: What alerts may not start now, by target and runbook
+      summary: The open breakers, by target and runbook
       responses:
         "200":
-          description: Why each opened, until when, how often it held alerts back, and what starts it by a person
+          description: Why each opened, until when, how often it held alerts back, and the command that starts the runbook manually
           content:
             application/json:
               schema: { type: array, items: { $ref: "#/components/schemas/Breaker" } }
@@ -524,23 +511,15 @@ paths:
   /api/v1/breakers/close:
     post:
       operationId: closeBreaker
-      summary: Lets alerts start a runbook on a target again, counted anew
+      summary: Lets alerts start a runbook on a target again, and resets the count
       requestBody:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [runbook, target, reason]
-              properties:
-                runbook: { type: string, minLength: 1 }
-                target: { type: string, minLength: 1, description: "Name of the cluster or account; none for a runbook without a target." }
-                reason: { type: string, minLength: 1, maxLength: 1000 }
-                clickId: { $ref: "#/components/schemas/ClickId" }
+            schema: { $ref: "#/components/schemas/CloseBreakerRequest" }
       responses:
         "200":
-          description: It counts, or had been counted
+          description: Accepted, now or by an earlier identical request
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
@@ -548,18 +527,18 @@ paths:
   /api/v1/alerts:
     get:
       operationId: listAlerts
-      summary: Alerts of the last seven days and what became of them, the newest first
+      summary: Alerts of the last seven days with their outcomes, the newest first
       parameters:
         - { name: integration, in: query, schema: { type: string } }
-        - { name: outcome, in: query, description: Its beginning., schema: { type: string } }
+        - { name: outcome, in: query, description: A prefix of the outcome., schema: { type: string } }
         - { name: name, in: query, description: A part of the alert's name., schema: { type: string } }
         - { name: limit, in: query, schema: { type: integer, default: 50, minimum: 1, maximum: 2000 } }
       responses:
         "200":
-          description: One entry for alerts of one name of which the same became
+          description: One entry for all alerts with the same name and outcome
           headers:
             Tasuki-Left-Out:
-              description: Where the list is cut, how many come after it.
+              description: The number of omitted entries, if the list is truncated.
               schema: { type: integer }
           content:
             application/json:
@@ -567,7 +546,7 @@ paths:
         default: { $ref: "#/components/responses/Problem" }
   /alerts/{integration}:
     post:
-      summary: A post of the integration's source, with its token or signature (docs/operate/alert-sources.md)
+      summary: A webhook request from the integration's source, with its token or signature (docs/operate/alert-sources.md)
       security:
         - integration: []
       parameters:
@@ -579,7 +558,7 @@ paths:
             schema: { type: object }
       responses:
         "202":
-          description: Temporal has every run of the post that can be started
+          description: Temporal has accepted every run that could be started
           content:
             application/json:
               schema: { $ref: "#/components/schemas/AlertAnswer" }
@@ -600,11 +579,11 @@ components:
     token:
       type: http
       scheme: bearer
-      description: A token of a person or client in tasuki.yml, an OIDC token, or a session; refused over plain HTTP from another machine.
+      description: A token of a user or client in tasuki.yml, an OIDC token, or a session; refused over plain HTTP from another machine.
     integration:
       type: http
       scheme: bearer
-      description: Of the integration in tasuki.yml.
+      description: The token of the integration in tasuki.yml.
   parameters:
     PaperFormat:
       name: format
@@ -624,7 +603,7 @@ components:
       name: id
       in: path
       required: true
-      description: Whole id, or the beginning of its last part (at least 3 characters).
+      description: The full id, or a prefix of its last part (at least 3 characters).
       schema: { type: string, examples: ["node-replace:prod-a:7f3ak29q5d", "7f3a"] }
   responses:
     Problem:
@@ -636,6 +615,8 @@ components:
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
+  # OpenApiTest generates fields, types and enum values from the records when it is run with
+  # -Dtasuki.write-docs=true. Write descriptions, limits and "required" here; it keeps them.
   schemas:
     Problem:
       type: object
@@ -646,24 +627,19 @@ components:
         status: { type: integer }
         detail: { type: string }
         code: { type: string, pattern: "^TSK[0-9]{3}$" }
-        differences:
-          type: array
-          description: Between the question that was answered and the one that is open.
-          items: { type: string }
-    RunState:
-      type: string
-      enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted, terminated, timed-out]
+        differences: { type: array, description: "What differs between the approval request that was answered and the open one.", items: { type: string } }
+    RunState: { type: string, enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted, terminated, timed-out] }
     SwitchRequest:
       type: object
       additionalProperties: false
       required: [action]
-      description: Exactly one of run, target and everything.
+      description: "Exactly one of run, target and everything."
       properties:
         action: { type: string, enum: [pause, resume] }
-        run: { type: string, description: "Whole id, or the beginning of its last part." }
-        target: { type: string, description: Name of a cluster or account. }
-        everything: { type: boolean, default: false, description: The kill switch; two people resume it. }
-        reason: { type: string, maxLength: 1000, description: Required to pause. }
+        run: { type: string, description: "The full id, or a prefix of its last part." }
+        target: { type: string, description: "Name of a cluster or account." }
+        everything: { type: boolean, default: false, description: "The kill switch. Resuming needs two users." }
+        reason: { type: string, maxLength: 1000, description: "Required to pause." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     FreezeRequest:
       type: object
@@ -673,19 +649,21 @@ components:
         action: { type: string, enum: [declare, lift] }
         name: { type: string, maxLength: 60 }
         targets: { type: array, items: { type: string } }
-        environments: { type: array, items: { type: string }, description: "With targets both empty: everywhere." }
-        until: { type: string, format: date-time, description: "Left out: until it is lifted." }
-        approvers: { type: array, items: { type: string }, description: Groups that may let a held step pass. }
-        reason: { type: string, maxLength: 1000, description: Required to declare. }
+        environments: { type: array, items: { type: string }, description: "If this and targets are both empty, everything is frozen." }
+        until: { type: string, format: date-time, description: "If omitted, the freeze lasts until it is lifted." }
+        approvers: { type: array, items: { type: string }, description: "Groups that may let a held step pass." }
+        reason: { type: string, maxLength: 1000, description: "Required to declare." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     DrillRequest:
       type: object
+      additionalProperties: false
       required: [scenario]
       properties:
-        scenario: { type: string, description: The text of its file. }
+        scenario: { type: string, description: "The text of its file." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     DrillAbortRequest:
       type: object
+      additionalProperties: false
       required: [word]
       properties:
         word: { type: string }
@@ -701,11 +679,11 @@ components:
         until: { type: string, format: date-time }
         played: { type: integer }
         injects: { type: integer }
-        incident: { type: string, description: Empty before the first alert. }
-        faults: { type: array, items: { type: string }, description: Ids of runs. }
+        incident: { type: string, description: "Empty before the first alert." }
+        faults: { type: array, items: { type: string }, description: "Ids of runs." }
         ending: { type: object, additionalProperties: true, description: "Why it ended, and a detail." }
         score: { type: object, additionalProperties: true, description: "The total, and the items." }
-        left: { type: array, items: { type: string }, description: What could not be put back. }
+        left: { type: array, items: { type: string }, description: "What could not be rolled back." }
         over: { type: boolean }
     SwitchesAnswer:
       type: object
@@ -756,23 +734,21 @@ components:
         started: { type: string, format: date-time }
         ended: { type: string, format: date-time }
         now: { type: string }
-        waitsFor: { type: string, enum: [people, lock, other], description: Left out where it does not wait. }
-        lock: { type: string, description: Key of the lock that it waits for. }
+        waitsFor: { type: string, enum: [people, lock, other], description: "Omitted if the run is not waiting." }
+        lock: { type: string, description: "Key of the lock that it waits for." }
     StartRequest:
       type: object
       additionalProperties: false
       required: [runbook]
       properties:
         runbook: { type: string }
-        target:
-          type: string
-          description: May be left out where only one is configured.
+        target: { type: string, description: "Optional if only one target is configured." }
         parameters: { type: object, additionalProperties: true }
         mode: { type: string, enum: [diagnose, dry-run, execute], default: dry-run }
         reason: { type: string, maxLength: 1000 }
-        definition: { type: string, description: Digest of the plan that was shown; another runbook is refused. }
-        incident: { type: string, maxLength: 100, description: That the run belongs to. }
-        drill: { type: boolean, default: false, description: Whether it is practice. }
+        definition: { type: string, description: "Digest of the plan that was shown; the start is refused if the runbook has changed since." }
+        incident: { type: string, maxLength: 100, description: "The incident that the run belongs to." }
+        drill: { type: boolean, default: false, description: "Whether the run is a drill." }
     PlanAnswer:
       type: object
       properties:
@@ -790,11 +766,11 @@ components:
               title: { type: string }
               action: { type: string }
               risk: { type: string }
-              gate: { type: string, description: The question that is asked before it. }
+              gate: { type: string, description: "The approval request that comes before it." }
               undo: { type: string }
         steps:
           type: array
-          description: Everything that may run, as far as it is known, in the order of the file.
+          description: "Everything that may run, as far as it is known, in the order of the file."
           items:
             type: object
             properties:
@@ -814,7 +790,7 @@ components:
               guards: { type: array, items: { type: string } }
         gates:
           type: array
-          description: The questions that may be asked, and who may answer them.
+          description: "The possible approval requests, and who may approve them."
           items:
             type: object
             properties:
@@ -822,28 +798,19 @@ components:
               ask: { type: string }
               risk: { type: string }
               target: { type: string }
-              approvals:
-                type: array
-                description: One entry for each approval, each by another person, with the groups of which one is enough.
-                items: { type: array, items: { type: string } }
+              approvals: { type: array, description: "One entry for each approval, each by a different approver, with the groups that can give it.", items: { type: array, items: { type: string } } }
               people: { type: array, items: { type: string } }
               expires: { type: string, format: duration }
               forms: { type: array, items: { type: string } }
-              nobody: { type: string, description: Why nobody may pass it. }
-        open:
-          type: array
-          description: Other open runs on the same target.
-          items: { type: string }
+              nobody: { type: string, description: "Why nobody may approve it." }
+        open: { type: array, description: "Other open runs on the same target.", items: { type: string } }
     StartAnswer:
       type: object
       properties:
         id: { type: string }
         joined: { type: boolean }
         links: { $ref: "#/components/schemas/Links" }
-        open:
-          type: array
-          description: Other open runs on the same target.
-          items: { type: string }
+        open: { type: array, description: "Other open runs on the same target.", items: { type: string } }
     Links:
       type: object
       properties:
@@ -889,7 +856,7 @@ components:
         wrong: { type: string }
         changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
         now: { type: string }
-        questions: { type: array, items: { $ref: "#/components/schemas/RunQuestion" } }
+        questions: { type: array, items: { $ref: "#/components/schemas/RunQuestion" }, description: "The open approval requests." }
         held: { type: array, items: { $ref: "#/components/schemas/HeldStep" } }
         steps: { type: array, items: { $ref: "#/components/schemas/RunStep" } }
         notes: { type: array, items: { type: string } }
@@ -901,7 +868,7 @@ components:
         bundle: { type: string }
         triage:
           type: object
-          description: Of a diagnosis that the triage of an incident has started.
+          description: "Present for a diagnosis that the triage of an incident has started."
           properties:
             run: { type: string }
             shortened: { type: array, items: { type: string }, description: "Durations that hold only for this diagnosis. To execute it, leave out the parameters with these values." }
@@ -917,10 +884,7 @@ components:
         undo: { type: string }
         approvedBy: { type: array, items: { type: string } }
         at: { type: string, format: date-time }
-        cleanUp:
-          type: object
-          description: The finally step that ends this change, with its title as what, and whether it is done
-          additionalProperties: true
+        cleanUp: { type: object, description: "The finally step that ends this change, with its title as what, and whether it is done", additionalProperties: true }
     RunQuestion:
       type: object
       required: [gate, revision, digest, ask, risk, steps, approvals, approved, differences, asked, expires, reminders, escalated, confirm, asides, excluded, missing]
@@ -974,7 +938,7 @@ components:
         ended: { type: string, format: date-time }
     RunStateChange:
       type: object
-      description: The body of a call-back, signed as Standard Webhooks says. The state is a RunState.
+      description: "The body of a call-back, signed as Standard Webhooks says. The state is a RunState."
       required: [run, runbook, target, mode, state, sequence, at, ended, links]
       properties:
         run: { type: string }
@@ -1005,7 +969,7 @@ components:
         targets: { type: array, items: { type: string } }
         severity: { $ref: "#/components/schemas/IncidentSeverity" }
         why: { type: string }
-        security: { type: boolean, description: "Calls the CSIRT as well." }
+        security: { type: boolean, description: "Also pages the CSIRT." }
         restrictedTo: { type: string, description: "The only group that sees it." }
         drill: { type: boolean }
         detected: { type: string, format: date-time }
@@ -1020,41 +984,38 @@ components:
       type: object
       additionalProperties: false
       required: [type]
-      description: Each field names the types that take it; no other type does.
+      description: "Each field names the types that take it; no other type does. The type news is a status update, call a page, and todo an action item."
       properties:
-        type:
-          type: string
-          enum: [acknowledge, news, severity, phase, hand-over, take, deputy, call, fact, attach, link, join,
-            todo, todo-ticket, todo-done, field, aware, reported, waive, settle, close, sign]
+        type: { type: string, enum: [acknowledge, news, severity, phase, hand-over, take, deputy, call, fact, attach, link, join, todo, todo-ticket, todo-done, field, aware, reported, waive, settle, close, sign] }
         text: { type: string, description: "news, phase, take, call, fact, todo-done, field, aware" }
-        outside: { type: boolean, description: "news" }
-        severity: { $ref: "#/components/schemas/IncidentSeverity" }
-        phase: { $ref: "#/components/schemas/IncidentPhase" }
+        outside: { type: boolean, description: news }
+        severity: { description: severity, $ref: "#/components/schemas/IncidentSeverity" }
+        phase: { description: phase, $ref: "#/components/schemas/IncidentPhase" }
         reason: { type: string, description: "severity, waive, close" }
-        to: { type: string, description: "hand-over" }
-        situation: { type: string, description: "hand-over" }
-        hypothesis: { type: string, description: "hand-over" }
-        next: { type: string, description: "hand-over" }
-        nextAt: { type: string, format: date-time, description: "hand-over" }
-        person: { type: string, description: "deputy" }
-        who: { type: string, description: "call" }
-        at: { type: string, format: date-time, description: "fact" }
-        title: { type: string, description: "attach" }
-        reference: { type: string, description: "attach" }
+        to: { type: string, description: hand-over }
+        situation: { type: string, description: hand-over }
+        hypothesis: { type: string, description: hand-over }
+        next: { type: string, description: hand-over }
+        nextAt: { type: string, format: date-time, description: hand-over }
+        person: { type: string, description: deputy }
+        who: { type: string, description: call }
+        at: { type: string, format: date-time, description: fact }
+        title: { type: string, description: attach }
+        reference: { type: string, description: attach }
         name: { type: string, description: "link, field" }
-        address: { type: string, description: "link" }
-        run: { type: string, description: "join" }
-        what: { type: string, description: "todo" }
-        owner: { type: string, description: "todo" }
-        due: { type: string, format: date-time, description: "todo" }
+        address: { type: string, description: link }
+        run: { type: string, description: join }
+        what: { type: string, description: todo }
+        owner: { type: string, description: todo }
+        due: { type: string, format: date-time, description: todo }
         ticket: { type: string, description: "todo, todo-ticket" }
         number: { type: integer, description: "todo-ticket, todo-done" }
-        trigger: { type: string, description: "aware" }
-        since: { type: string, format: date-time, description: "aware" }
+        trigger: { type: string, description: aware }
+        since: { type: string, format: date-time, description: aware }
         duty: { type: string, description: "reported, waive" }
         proof: { type: string, description: "reported, settle" }
-        obstacle: { type: string, description: "settle" }
-        revision: { type: integer, description: "sign" }
+        obstacle: { type: string, description: settle }
+        revision: { type: integer, description: sign }
     Incident:
       type: object
       required: [id, opening, opened, severity, phase, revision]
@@ -1069,19 +1030,19 @@ components:
         phase: { $ref: "#/components/schemas/IncidentPhase" }
         phaseSince: { type: string, format: date-time }
         commander: { $ref: "#/components/schemas/IncidentSaid" }
-        unconfirmed: { type: boolean, description: "True while nobody has answered, and the commander is who is being called." }
+        unconfirmed: { type: boolean, description: "True until somebody acknowledges. Until then, commander is who is being paged." }
         deputy: { type: string }
         handOver: { $ref: "#/components/schemas/IncidentOffer" }
-        calls: { type: array, items: { $ref: "#/components/schemas/IncidentCall" } }
+        calls: { type: array, items: { $ref: "#/components/schemas/IncidentCall" }, description: "The open pages." }
         news: { $ref: "#/components/schemas/IncidentSaid" }
-        newsDue: { type: string, format: date-time }
-        outsideNewsDue: { type: string, format: date-time }
+        newsDue: { type: string, format: date-time, description: "When the next status update is due." }
+        outsideNewsDue: { type: string, format: date-time, description: "When the next customer update is due." }
         channel: { type: string }
         links: { type: object, additionalProperties: { type: string } }
         runs: { type: array, items: { $ref: "#/components/schemas/IncidentRun" } }
         fields: { type: object, additionalProperties: { type: string } }
-        prevention: { type: array, items: { $ref: "#/components/schemas/IncidentTodo" } }
-        duties: { type: array, items: { $ref: "#/components/schemas/IncidentDuty" } }
+        prevention: { type: array, items: { $ref: "#/components/schemas/IncidentTodo" }, description: "The action items." }
+        duties: { type: array, items: { $ref: "#/components/schemas/IncidentDuty" }, description: "The regulatory notifications." }
         obstacles: { type: array, items: { $ref: "#/components/schemas/IncidentObstacle" } }
         closed: { $ref: "#/components/schemas/IncidentSaid" }
         signature: { $ref: "#/components/schemas/IncidentSignature" }
@@ -1151,7 +1112,7 @@ components:
       type: object
       properties:
         id: { type: string }
-        cause: { type: string, enum: [run, debt, leftover, duty] }
+        cause: { type: string, enum: [run, debt, leftover, duty], description: "An open run, a failed rollback (debt), a cleanup item (leftover) or a regulatory notification (duty)." }
         run: { type: string }
         text: { type: string }
     IncidentSignature:
@@ -1187,6 +1148,7 @@ components:
         missed: { type: integer }
     ScheduleRequest:
       type: object
+      additionalProperties: false
       required: [id, paused, reason]
       properties:
         id: { type: string }
@@ -1194,7 +1156,7 @@ components:
         reason: { type: string, maxLength: 400 }
     ReadinessReport:
       type: object
-      description: The numbers count pairs of runbook and target.
+      description: "The numbers count pairs of runbook and target."
       required: [night, planned, checked, tried, failing, findings]
       properties:
         night: { type: string, format: date-time }
@@ -1230,10 +1192,7 @@ components:
       properties:
         view: { $ref: "#/components/schemas/RunView" }
         links: { $ref: "#/components/schemas/Links" }
-        yours:
-          type: array
-          description: Gates that the caller may decide now.
-          items: { type: string }
+        yours: { type: array, description: "Gates that the caller may decide now.", items: { type: string } }
     DecisionRequest:
       type: object
       additionalProperties: false
@@ -1241,11 +1200,11 @@ components:
       properties:
         gate: { type: string }
         revision: { type: integer, minimum: 1 }
-        digest: { type: string, description: "Whole, or at least 8 hexadecimal digits of it." }
+        digest: { type: string, description: "The full digest, or at least 8 of its hexadecimal digits." }
         verdict: { type: string, enum: [approve, deny] }
         reason: { type: string, maxLength: 1000 }
-        confirmation: { type: string, maxLength: 255, description: "The name of the target, typed, where the question has confirm." }
-        breakGlass: { type: boolean, default: false, description: "Passes the gate alone; needs a reason, and is reviewed by another person." }
+        confirmation: { type: string, maxLength: 255, description: "The name of the target. Required if the approval request has confirm." }
+        breakGlass: { type: boolean, default: false, description: "Approves alone. Needs a reason, and is reviewed by another user." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     AnswerRequest:
       type: object
@@ -1262,29 +1221,29 @@ components:
       additionalProperties: false
       required: [wayOn]
       properties:
-        step: { type: string, description: Empty only to abort the whole run. }
-        revision: { type: integer, description: How often the step was held; 0 for the whole run. }
-        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass], description: "undo takes back what was done and ends the run as failed; abort ends it as aborted." }
-        undo: { type: boolean, default: false, description: Only for abort; takes back first what can be taken back. }
+        step: { type: string, description: "Empty only to abort the whole run." }
+        revision: { type: integer, description: "How often the step was held; 0 for the whole run." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted." }
+        undo: { type: boolean, default: false, description: "Only for abort; rolls back the changes first, where possible." }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
         fields: { type: object, additionalProperties: true, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. Text as it is typed is read as the type." }
-        proof: { type: string, maxLength: 300, description: "For done: where it can be seen, such as a ticket or a URL; needed unless nobody knew whether the step happened." }
+        proof: { type: string, maxLength: 300, description: "For done: evidence, such as a ticket or a URL. Required unless the outcome of the step was unknown." }
     LockSummary:
       type: object
       properties:
         key: { type: string }
         holder: { $ref: "#/components/schemas/LockStanding" }
-        with: { type: array, items: { $ref: "#/components/schemas/LockStanding" }, description: Runs that the holder waits for; they have it too. }
-        queue: { type: array, items: { $ref: "#/components/schemas/LockStanding" }, description: In the order in which they asked. }
-        settled: { type: string, format: date-time, description: "Only while what a run has sent that is gone may still come through: nobody gets the lock before." }
+        with: { type: array, items: { $ref: "#/components/schemas/LockStanding" }, description: "Runs that the holder waits for; they have it too." }
+        queue: { type: array, items: { $ref: "#/components/schemas/LockStanding" }, description: "In the order in which they asked." }
+        settled: { type: string, format: date-time, description: "No run gets the lock before this time, because a request of a terminated or lost run may still take effect." }
     LockStanding:
       type: object
       properties:
         run: { type: string }
         runbook: { type: string }
         since: { type: string, format: date-time }
-        now: { type: string, description: What the holder does or waits for. }
+        now: { type: string, description: "What the holder does or waits for." }
     Breaker:
       type: object
       properties:
@@ -1292,11 +1251,11 @@ components:
         runbook: { type: string }
         kind: { type: string, enum: [storm, loop], description: "After too many runs within an hour, or where the runbook seems to trigger itself." }
         opened: { type: string, format: date-time }
-        until: { type: string, format: date-time, description: Left out where only a person closes it. }
+        until: { type: string, format: date-time, description: "Omitted if it must be closed manually." }
         count: { type: integer, description: "How many runs led to it, within an hour or in a row." }
         runs: { type: array, items: { type: string }, description: "Ids of the last of them, at most 10." }
-        alert: { type: string, description: Whose start was held back last. }
-        command: { type: string, description: By which a person starts that. }
+        alert: { type: string, description: "The last alert that was held back." }
+        command: { type: string, description: "The command that starts that run manually." }
         heldBack: { type: integer, description: "How often alerts were held back, at least." }
         told: { type: string, format: date-time }
         cooldown: { type: string, format: duration }
@@ -1307,12 +1266,9 @@ components:
     TemporalPayload:
       type: object
       properties:
-        metadata: { type: object, additionalProperties: { type: string }, description: Values in base64. }
-        data: { type: string, description: In base64. }
-    ClickId:
-      type: string
-      pattern: "^[!-~]{1,200}$"
-      description: Of the caller's choice; the same one sent again counts once.
+        metadata: { type: object, additionalProperties: { type: string }, description: "Values in base64." }
+        data: { type: string, description: "In base64." }
+    ClickId: { type: string, pattern: "^[!-~]{1,200}$", description: "An idempotency key that the caller chooses. Requests with the same key count once." }
     Answer:
       type: object
       properties:
@@ -1347,10 +1303,10 @@ components:
             properties:
               id: { type: string }
               state: { type: string, enum: [started, joined, proposed] }
-              ignored: { type: array, items: { type: string }, description: "Why values that the alert gives for optional parameters were not used; left out where all were." }
+              ignored: { type: array, items: { type: string }, description: "Why values that the alert gives for optional parameters were not used; omitted if all were." }
         heldBack:
           type: array
-          description: "What is only proposed to people, once for all alerts of the runbook and target; left out where nothing is."
+          description: "Runs that are only proposed to responders, once for all alerts of the runbook and target; omitted if nothing is."
           items:
             type: object
             properties:
@@ -1358,12 +1314,12 @@ components:
               target: { type: string }
               code: { type: string, enum: [TSK336, TSK337] }
               message: { type: string }
-              until: { type: string, format: date-time, description: Left out where only a person lets alerts start it again. }
-              command: { type: string, description: By which a person starts it. }
-        moreNotStarted: { type: integer, description: "How many more there are than the 100 that notStarted lists; left out where it lists all." }
+              until: { type: string, format: date-time, description: "Omitted if the breaker must be closed manually." }
+              command: { type: string, description: "The command that starts the run manually." }
+        moreNotStarted: { type: integer, description: "How many more there are than the 100 that notStarted lists; omitted if it lists all." }
         notStarted:
           type: array
-          description: "Alerts that a runbook answers, or that cannot be read, and for which nothing could be started; left out where there is none."
+          description: "Alerts that a runbook answers, or that cannot be read, and for which nothing could be started; omitted if there is none."
           items:
             type: object
             properties:
@@ -1371,3 +1327,28 @@ components:
               runbook: { type: string }
               code: { type: string }
               message: { type: string }
+    ReviewRequest:
+      type: object
+      additionalProperties: false
+      required: [note]
+      properties:
+        note: { type: string, minLength: 1, maxLength: 1000 }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    TakeLockRequest:
+      type: object
+      additionalProperties: false
+      required: [key, reason]
+      properties:
+        key: { type: string, minLength: 1, description: "With the target in front, such as prod-a/nodes." }
+        reason: { type: string, minLength: 1, maxLength: 1000 }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    CloseBreakerRequest:
+      type: object
+      additionalProperties: false
+      required: [runbook, target, reason]
+      properties:
+        runbook: { type: string, minLength: 1 }
+        target: { type: string, minLength: 1, description: "Name of the cluster or account; none for a runbook without a target." }
+        reason: { type: string, minLength: 1, maxLength: 1000 }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    Text: { description: "Used by Tasuki to translate the field next to it: a literal string, or a key with its arguments. Programs should read that field." }
