@@ -24,12 +24,8 @@ final class ArchiveIT {
   private static final String NAME = "tasuki-" + Release.VERSION;
 
   /** Pages about working on Tasuki itself, whose commands are typed in a checkout. */
-  private static final Set<String> FOR_CONTRIBUTORS =
-      Set.of(
-          "CONTRIBUTING.md",
-          "docs/develop/architecture.md",
-          "docs/develop/changing-workflows.md",
-          "docs/develop/performance.md");
+  private static final Pattern FOR_CONTRIBUTORS =
+      Pattern.compile("CONTRIBUTING.md|docs/develop/.*");
 
   private static final Pattern RELATIVE_PATH =
       Pattern.compile("(?<![\\w/.:-])[\\w.-]+(/[\\w.-]*\\w)+");
@@ -121,7 +117,7 @@ final class ArchiveIT {
             .toList();
     List<String> missing = new ArrayList<>();
     for (MarkdownPage page : MarkdownPage.below(installed, "")) {
-      if (!FOR_CONTRIBUTORS.contains(page.name())) {
+      if (!FOR_CONTRIBUTORS.matcher(page.name()).matches()) {
         usedPaths(page)
             .filter(
                 path -> committed.stream().anyMatch(file -> (file + "/").startsWith(path + "/")))
