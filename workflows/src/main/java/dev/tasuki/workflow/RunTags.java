@@ -1,6 +1,7 @@
 package dev.tasuki.workflow;
 
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
@@ -79,7 +80,7 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
   /** With {@code rules:N}, which only the worker knows, once the run has begun. */
   RunTags following(RunMemory memory) {
     List<String> tags = new ArrayList<>(fixed);
-    tags.add(tag("rules", String.valueOf(memory.semantics)));
+    tags.add(tag("rules", String.valueOf(RuleChange.rulesOf(memory))));
     return new RunTags(searchable, again, tags);
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.interpreter.Interpreter;
+import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -37,7 +38,11 @@ sealed interface Started {
           RunbookError.USAGE_WRONG, "the input is no start of a run; start runs by the starter");
     }
     if (info.getContinuedExecutionRunId().isPresent()) {
-      input.carried().ifPresent(carried -> RunRules.requireKnown(carried.memory().semantics));
+      input
+          .carried()
+          .map(Carried::memory)
+          .map(RuleChange::rulesOf)
+          .ifPresent(RunRules::requireKnown);
     }
     StartRecord start = input.start().body();
     if (!start.workflowId().equals(info.getWorkflowId())) {

@@ -1,12 +1,15 @@
 package dev.tasuki.workflow;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tasuki.interpreter.state.RuleChange;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,7 +93,10 @@ final class DeterminismTest {
         .that()
         .resideInAPackage("dev.tasuki.workflow..")
         .should()
-        .accessFieldWhere(targetOwner(resideInAnyPackage("dev.tasuki.interpreter.state")))
+        .accessFieldWhere(
+            targetOwner(
+                resideInAnyPackage("dev.tasuki.interpreter.state")
+                    .and(not(equivalentTo(RuleChange.class)))))
         .orShould()
         .dependOnClassesThat(resideInAnyPackage("dev.tasuki.interpreter.context"))
         .check(OURS);

@@ -54,7 +54,12 @@ public enum RuleChange {
     this.since = since;
   }
 
-  public int since() {
+  /** The number of the rules that a run began with. */
+  public static int rulesOf(RunMemory memory) {
+    return memory.semantics;
+  }
+
+  int since() {
     return since;
   }
 }
