@@ -13,14 +13,14 @@ symptoms.2: GitHub Actions のワークフローが不安定
 symptoms.3: CodePipeline や CodeBuild のステージが失敗した
 parameters.pipeline: CodePipeline の名前。GitHub では tasuki.yml のプロジェクト名
 parameters.githubRun: GitHub Actions の実行 ID
-parameters.mended: 不足していた権限や認証情報は修正済み
+parameters.fixed: 不足していた権限や認証情報は修正済み
 parameters.region: リージョン。空なら対象のリージョン
 finish-1.message: ${params.pipeline} に失敗はないか、すでに再実行中です。
 finish-2.message: >-
   ${steps.last.place} が失敗しました（${steps.last.error}）。
   再実行しても解決しません。
   却下なら却下した人に確認してください。
-  それ以外はロール・接続・設定を修正し、mended=true で再実行してください。
+  それ以外はロール・接続・設定を修正し、fixed=true で再実行してください。
 finding.message: >-
   ${steps.last.place} が失敗しました（${steps.last.error}）。
   実行すると失敗した部分をもう一度実行します。

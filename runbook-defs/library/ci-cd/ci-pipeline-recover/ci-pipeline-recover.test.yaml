@@ -34,7 +34,7 @@ cases:
         stageStates:
           - { stageName: Deploy, latestExecution: { status: Failed },
               actionStates: [ { latestExecution: { status: Failed, errorDetails: { code: PermissionError } } } ] }
-    expect: { outcome: handed-over, ran: [], message: mended=true }
+    expect: { outcome: handed-over, ran: [], message: fixed=true }
   - name: a run that somebody cancelled is left alone
     params: { githubRun: "42" }
     answers: { github: { status: cancelled, finished: true } }

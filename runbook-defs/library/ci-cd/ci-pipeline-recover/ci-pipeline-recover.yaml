@@ -18,7 +18,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   pipeline: { type: string, max: 100, description: Its name in CodePipeline; for GitHub the project in tasuki.yml }
   githubRun: { type: string, default: "", pattern: "[0-9]{0,20}", description: The id of a run of GitHub Actions }
-  mended: { type: bool, default: false, description: The missing right or credential is there now }
+  fixed: { type: bool, formerly: mended, default: false, description: The missing right or credential is there now }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: eventbridge
@@ -35,13 +35,13 @@ preflight:
 
 decide:
   - when: >-
-      steps.last.error.matches("(?i)reject") || (!params.mended
+      steps.last.error.matches("(?i)reject") || (!params.fixed
       && steps.last.error.matches("(?i)permission|not authorized|access ?denied|expired|could not be assumed|ConfigurationError"))
     finish:
       outcome: handed-over
       message: >-
         ${steps.last.place} has failed: ${steps.last.error}. A repeat would not help. After a rejection ask who rejected it.
-        Else mend the role, connection or setting, and start again with mended=true.
+        Else mend the role, connection or setting, and start again with fixed=true.
   - id: finding
     when: run.mode == "diagnose"
     finish:

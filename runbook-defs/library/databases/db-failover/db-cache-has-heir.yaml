@@ -3,18 +3,18 @@ title: The primary of the cache is the same, and its replica is up to date
 parameters:
   group: { type: name, description: Id of the replication group }
   primary: { type: string, description: Who must still be the primary }
-  heir: { type: string, description: Who is to take over }
+  failoverTarget: { type: string, formerly: heir, description: Who is to take over }
   maxLagMillis: { type: int, description: How far it may be behind }
   lagMayBeUnknown: { type: bool, description: People accept that there is no figure }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - { id: latest, run: db-cache-state, with: { group: "${params.group}", heir: "${params.heir}", region: "${params.region}" } }
+  - { id: latest, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
   - id: same
-    assert: steps.latest.primary == params.primary && steps.latest.heir == params.heir
-    message: ${params.group} has failed over already, or has lost ${params.heir}. Abort this run.
+    assert: steps.latest.primary == params.primary && steps.latest.heir == params.failoverTarget
+    message: ${params.group} has failed over already, or has lost ${params.failoverTarget}. Abort this run.
   - id: close
     assert: steps.latest.lagMillis <= params.maxLagMillis
-    message: ${params.heir} is ${steps.latest.lagMillis} ms behind; allowed are ${params.maxLagMillis}.
+    message: ${params.failoverTarget} is ${steps.latest.lagMillis} ms behind; allowed are ${params.maxLagMillis}.
   - id: known
     assert: steps.latest.lagMillis >= 0 || params.lagMayBeUnknown
-    message: The lag of ${params.heir} is unknown. To accept that, abort and start again with unknown-lag in "despite".
+    message: The lag of ${params.failoverTarget} is unknown. To accept that, abort and start again with unknown-lag in "despite".

@@ -2,7 +2,7 @@ texts: ja
 title: ElastiCache のレプリカをプライマリに昇格
 summary: 承認後に昇格し、実行を終了します。手動の昇格には自動フェイルオーバーとマルチ AZ の無効化が必要です。先に無効化し、切り戻しの場合も含めて最後に元に戻します。
 parameters.group: レプリケーショングループの ID
-parameters.heir: 昇格するノード。空なら別 AZ のレプリカ
+parameters.failoverTarget: 昇格するノード。空なら別 AZ のレプリカ
 parameters.maxLagMillis: 許容する遅延（ミリ秒）
 parameters.lagMayBeUnknown: 遅延が不明でも許容する
 parameters.region: リージョン。空なら対象のリージョン
@@ -12,21 +12,21 @@ single.message: ${params.group} はクラスターモードのため、昇格で
 replica.message: ${params.group} にレプリカがないか、指定されたレプリカがありません。レプリカを追加するか、スナップショットから復元してください。
 finding.message: >-
   ${params.group} のプライマリは ${steps.was.primary} です。
-  実行すると、遅延が ${params.maxLagMillis} ms 以内であれば ${steps.was.heir}（${steps.was.lagMillis < 0 ? "遅延は不明" : "遅延 " + string(steps.was.lagMillis) + " ms"}）を昇格します。
+  実行すると、遅延が ${params.maxLagMillis} ms 以内であれば ${vars.failoverTarget}（${steps.was.lagMillis < 0 ? "遅延は不明" : "遅延 " + string(steps.was.lagMillis) + " ms"}）を昇格します。
   直近のイベント: ${listed(steps.history.last.orValue("参照できません"), "2 時間以内になし")}。
   負荷は新しいプライマリに移るため、先に遅いコマンドとホットキーを確認してください。
-failover.title: ${steps.was.heir} を昇格
+failover.title: ${vars.failoverTarget} を昇格
 failover.gate: >-
-  ${params.group} のプライマリを ${steps.was.primary} から ${steps.was.heir} に切り替えますか？
+  ${params.group} のプライマリを ${steps.was.primary} から ${vars.failoverTarget} に切り替えますか？
   接続は切れ、未反映の書き込み（${steps.was.lagMillis < 0 ? "遅延は不明" : "遅延 " + string(steps.was.lagMillis) + " ms"}）は失われます。
   その間、自動フェイルオーバーは無効になります。
 manual.title: 自動フェイルオーバーを無効化
 manual.undo: 最後に必ず有効に戻します。
 isManual.title: 自動フェイルオーバーの無効化を確認
-promote.title: ${steps.was.heir} をプライマリにする
+promote.title: ${vars.failoverTarget} をプライマリにする
 promote.undo: フェイルバックも停止を伴うため、別の実行で行います。
-isPrimary.title: ${steps.was.heir} がプライマリになったことを確認
+isPrimary.title: ${vars.failoverTarget} がプライマリになったことを確認
 calm.title: ElastiCache が変更を受け付けるまで待機
 automatic.title: 自動フェイルオーバーを有効に戻す
 isAutomatic.title: 自動フェイルオーバーが元の設定であることを確認
-promoted.message: ${steps.was.heir} がプライマリになりました。${steps.was.primary} に書き込み続けるクライアントは再起動してください。
+promoted.message: ${vars.failoverTarget} がプライマリになりました。${steps.was.primary} に書き込み続けるクライアントは再起動してください。

@@ -5,12 +5,13 @@ summary: >-
   are switched off first, and on again at the end, also after an undo.
 parameters:
   group: { type: name, description: Id of the replication group }
-  heir: { type: string, description: Who should take over; empty for a replica in another zone }
+  failoverTarget: { type: string, formerly: heir, description: Who should take over; empty for a replica in another zone }
   maxLagMillis: { type: int, description: How far it may be behind }
   lagMayBeUnknown: { type: bool, description: People accept that there is no figure }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.heir}", region: "${params.region}" } }
+  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
+  - set: { failoverTarget: steps.was.heir }
   - id: history
     action: aws.call
     with: { service: elasticache, operation: DescribeEvents, region: "${params.region}",
@@ -25,27 +26,27 @@ steps:
     assert: "!steps.was.sharded"
     message: ${params.group} has cluster mode on, where only ElastiCache itself promotes. If it does not, call AWS Support.
   - id: replica
-    assert: steps.was.heir != ""
+    assert: vars.failoverTarget != ""
     message: ${params.group} has no replica, or not the one that was named. Add one, or restore a snapshot.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.was.primary} is the primary of ${params.group}. It would promote ${steps.was.heir}, which is
+        ${steps.was.primary} is the primary of ${params.group}. It would promote ${vars.failoverTarget}, which is
         ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"},
         if that is at most ${params.maxLagMillis} ms. Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}.
         Look at slow commands and hot keys first: load follows the primary.
   - id: failover
-    title: Promote ${steps.was.heir}
+    title: Promote ${vars.failoverTarget}
     gate: >-
-      Make ${steps.was.heir} the primary of ${params.group} in place of ${steps.was.primary}? Connections break, and writes that
+      Make ${vars.failoverTarget} the primary of ${params.group} in place of ${steps.was.primary}? Connections break, and writes that
       it lacks are lost: it is ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"}.
       Automatic failover is off meanwhile.
     lock: database/${params.group}
     guards:
       - db-cache-has-heir:
-          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${steps.was.heir}", region: "${params.region}",
+          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${vars.failoverTarget}", region: "${params.region}",
             maxLagMillis: "${params.maxLagMillis}", lagMayBeUnknown: "${params.lagMayBeUnknown}" }
     steps:
       - id: manual
@@ -67,22 +68,22 @@ steps:
         every: 10s
         within: 15m
       - id: promote
-        title: Make ${steps.was.heir} the primary
+        title: Make ${vars.failoverTarget} the primary
         action: aws.call
         with:
           service: elasticache
           operation: ModifyReplicationGroup
           region: ${params.region}
-          params: { replicationGroupId: "${params.group}", primaryClusterId: "${steps.was.heir}", applyImmediately: true }
+          params: { replicationGroupId: "${params.group}", primaryClusterId: "${vars.failoverTarget}", applyImmediately: true }
         undo: { none: Failing back is another outage and so a new run. }
       - id: isPrimary
-        title: ${steps.was.heir} is the primary
+        title: ${vars.failoverTarget} is the primary
         action: aws.call
         with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
                 params: { replicationGroupId: "${params.group}" } }
         until: >-
           result.replicationGroups.exists(g, g.nodeGroups.exists(n,
-          n.nodeGroupMembers.exists(m, m.cacheClusterId == steps.was.heir && m.currentRole == "primary")))
+          n.nodeGroupMembers.exists(m, m.cacheClusterId == vars.failoverTarget && m.currentRole == "primary")))
         every: 10s
         within: 15m
     finally:
@@ -114,4 +115,4 @@ steps:
     every: 10s
     within: 15m
   - id: promoted
-    finish: { outcome: done, message: "${steps.was.heir} is the primary. Restart clients that still write to ${steps.was.primary}." }
+    finish: { outcome: done, message: "${vars.failoverTarget} is the primary. Restart clients that still write to ${steps.was.primary}." }

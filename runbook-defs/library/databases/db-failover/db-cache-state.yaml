@@ -2,7 +2,7 @@ block: db-cache-state
 title: Which node of an ElastiCache group is primary, and which could take over
 parameters:
   group: { type: name, description: Id of the replication group }
-  heir: { type: string, description: Who should take over; empty for a replica in another zone }
+  failoverTarget: { type: string, formerly: heir, description: Who should take over; empty for a replica in another zone }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: group
@@ -17,16 +17,16 @@ steps:
       members: flatten(result.replicationGroups[0].nodeGroups.map(g, g.nodeGroupMembers))
   - set:
       primaries: steps.group.members.filter(m, m.currentRole == "primary")
-      replicas: steps.group.members.filter(m, m.currentRole == "replica" && params.heir in ["", m.cacheClusterId])
+      replicas: steps.group.members.filter(m, m.currentRole == "replica" && params.failoverTarget in ["", m.cacheClusterId])
   - set:
-      heir: >-
+      failoverTarget: >-
         (vars.replicas.filter(m, vars.primaries.all(p, p.preferredAvailabilityZone != m.preferredAvailabilityZone))
         + vars.replicas).map(m, m.cacheClusterId)[?0].orValue("")
   - id: delay
-    when: vars.heir != ""
+    when: vars.failoverTarget != ""
     action: aws.metric
     with: { namespace: AWS/ElastiCache, metric: ReplicationLag, statistic: Maximum, region: "${params.region}",
-            dimensions: { CacheClusterId: "${vars.heir}" } }
+            dimensions: { CacheClusterId: "${vars.failoverTarget}" } }
     keep: { millis: "result.found ? int(result.value * 1000.0) : -1" }
 outputs:
   status: steps.group.status
@@ -34,5 +34,5 @@ outputs:
   automatic: steps.group.automatic
   multiAz: steps.group.multiAz
   primary: vars.primaries.map(m, m.cacheClusterId).join("")
-  heir: vars.heir                         # empty if nobody can take over
+  heir: vars.failoverTarget                         # empty if nobody can take over
   lagMillis: steps.delay.millis.orValue(-1)   # below 0 if it is unknown

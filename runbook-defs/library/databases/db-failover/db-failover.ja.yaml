@@ -14,7 +14,7 @@ symptoms.3: DB 接続がタイムアウトする
 parameters.database: AWS での識別子
 parameters.kind: 識別子の種類
 parameters.region: 空なら対象のリージョン。global では切り替え先
-parameters.heir: 昇格するリーダー。空なら最適なもの。RDS for MySQL では RDS が選択
+parameters.failoverTarget: 昇格するリーダー。空なら最適なもの。RDS for MySQL では RDS が選択
 parameters.maxLagMillis: リーダーに許容する遅延（ミリ秒）。グローバルデータベースには適用されない
 parameters.despite: フェイルオーバーを止めずに許容する状態（unknown-lag、no-backup、pending-change）。承認者に表示
 parameters.allowDataLoss: データ損失を許容（global でプライマリのリージョンが停止している場合）
@@ -34,14 +34,14 @@ assert-3.message: >-
   レプリカを追加するか、バックアップ（${steps.db.restorable} まで）から復元してください。
 finding.message: >-
   ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
-  実行すると ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーします。
+  実行すると ${vars.failoverTarget}（${steps.db.lagInWords.ja}）へフェイルオーバーします。
   直近のイベント: ${listed(steps.events.last.orValue("参照できません"), "2 時間以内になし")}。
   AWS の障害情報: ${size(steps.around.awsIssues)} 件。
   負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。${
   steps.db.isCluster && steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、別のリーダーになることがあります。" : ""}
 failover.title: ${steps.db.name} をフェイルオーバー
 failover.gate: >-
-  ${steps.db.name} を ${steps.db.writer} から ${steps.db.heir}（${steps.db.lagInWords.ja}）へフェイルオーバーしますか？
+  ${steps.db.name} を ${steps.db.writer} から ${vars.failoverTarget}（${steps.db.lagInWords.ja}）へフェイルオーバーしますか？
   すべての接続が切れ、実行中のトランザクションはロールバックされます。
   許容するリスク: ${listed(params.despite, "なし")}。${
   !steps.db.isCluster ? "インスタンスを再起動するため、再起動待ちのパラメータも適用されます。"
@@ -49,6 +49,6 @@ failover.gate: >-
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。
 findingRisky.message: >-
-  ${steps.db.name} は ${steps.db.status} です。このままでは ${steps.db.heir}（${steps.db.lagInWords.ja}、許容値 ${params.maxLagMillis} ms）へフェイルオーバーしません。${
+  ${steps.db.name} は ${steps.db.status} です。このままでは ${vars.failoverTarget}（${steps.db.lagInWords.ja}、許容値 ${params.maxLagMillis} ms）へフェイルオーバーしません。${
   "no-backup" in vars.risks ? "1 時間以内のバックアップがありません。" : ""}${"pending-change" in vars.risks ? "保留中の変更があります。" : ""}先にこれらを確認してください。${
   size(vars.risks) > 0 ? "許容する場合は despite=" + vars.risks.join(",") + " を付けて開始してください。" : ""}

@@ -89,7 +89,7 @@ cases:
     answers: { db/instance: { dbInstances: [ { dbClusterIdentifier: orders } ] } }
     expect: { outcome: refused, ran: [], message: b only reads in orders }
   - name: a reader that is down is not promoted
-    params: { heir: broken }
+    params: { failoverTarget: broken }
     expect: { outcome: refused, ran: [], message: no available replica }
   - name: a failover of RDS is not disturbed
     answers: { db/cluster: { dbClusters: [ { status: failing-over } ] } }

@@ -15,7 +15,7 @@ parameters:
   database: { type: name, description: Its identifier in AWS }
   kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: What it identifies }
   region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
-  heir: { type: string, default: "", max: 63, description: The reader to promote; empty for the best. RDS for MySQL chooses by itself }
+  failoverTarget: { type: string, formerly: heir, default: "", max: 63, description: The reader to promote; empty for the best. RDS for MySQL chooses by itself }
   maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind; not used for a global database }
   despite: { type: list, of: string, default: [], max: 3,
              description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
@@ -57,20 +57,21 @@ steps:                                    # a false assert undoes and ends the r
     run: db-region-switch
     with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
   - { id: cache, when: params.kind == "elasticache", run: db-cache-promote,    # asks, and ends the run
-      with: { group: "${params.database}", heir: "${params.heir}", maxLagMillis: "${params.maxLagMillis}",
+      with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
               lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" } }
   - { id: memory, when: params.kind == "memorydb", run: db-memory-await,       # ends the run
       with: { cluster: "${params.database}", region: "${params.region}" } }
 
-  # Look.
+  # Diagnose. Blocks get failoverTarget under its former name, since a team's replacement of one may know only that.
   - id: despiteKnown
     assert: params.despite.all(word, word in ["unknown-lag", "no-backup", "pending-change"])
     message: '"despite" is "${params.despite.join(", ")}", but takes only unknown-lag, no-backup and pending-change.'
   - { id: around, run: preflight, with: { service: RDS } }
   - id: db
     run: db-state
-    with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", heir: "${params.heir}",
+    with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", heir: "${params.failoverTarget}",
             region: "${params.region}" }
+  - set: { failoverTarget: steps.db.heir, risks: "steps.db.risks.filter(risk, !(risk in params.despite))" }
   - id: events
     action: aws.call
     with: { service: rds, operation: DescribeEvents, region: "${params.region}",
@@ -87,17 +88,16 @@ steps:                                    # a false assert undoes and ends the r
     message: ${steps.db.name} is ${steps.db.status}. A replica would have the same trouble; mend that cause.
   - assert: params.database in [steps.db.name, steps.db.writer]
     message: ${params.database} only reads in ${steps.db.name}. A failover does not help; reboot or replace that reader.
-  - assert: steps.db.heir != ""
+  - assert: vars.failoverTarget != ""
     message: >-
       ${steps.db.name} has no available replica, or not the one that was named. Add one, or restore the backup,
       which reaches to ${steps.db.restorable}.
-  - set: { risks: "steps.db.risks.filter(risk, !(risk in params.despite))" }
   - id: findingRisky
     when: run.mode == "diagnose" && (size(vars.risks) > 0 || steps.db.lagMillis > params.maxLagMillis)
     finish:
       outcome: done
       message: >-
-        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${steps.db.heir} as things are. That replica is
+        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${vars.failoverTarget} as things are. That replica is
         ${steps.db.lagInWords.en}; allowed are ${params.maxLagMillis} ms.${"no-backup" in vars.risks ? " There is no backup of the last hour." : ""}${
         "pending-change" in vars.risks ? " A modification is pending." : ""} Look at that first.${
         size(vars.risks) > 0 ? " To accept it, start with despite=" + vars.risks.join(",") + "." : ""}
@@ -107,7 +107,7 @@ steps:                                    # a false assert undoes and ends the r
       outcome: done
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
-        ${steps.db.heir}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}. Open issues
+        ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}. Open issues
         of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.${
         steps.db.isCluster && steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader." : ""}
 
@@ -115,18 +115,18 @@ steps:                                    # a false assert undoes and ends the r
   - id: failover
     title: Fail ${steps.db.name} over
     gate: >-
-      Fail ${steps.db.name} over from ${steps.db.writer} to ${steps.db.heir} (${steps.db.lagInWords.en})?
+      Fail ${steps.db.name} over from ${steps.db.writer} to ${vars.failoverTarget} (${steps.db.lagInWords.en})?
       All connections break, and open transactions are rolled back. Risks accepted: ${listed(params.despite, "none")}.${
       !steps.db.isCluster ? " The instance is rebooted, which also applies parameters that wait for a reboot."
       : steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader, whose lag was not read." : ""}
     lock: database/${steps.db.name}
     guards:                               # same writer, little lag, a backup, no modification pending
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-                       heir: "${steps.db.heir}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
+                       heir: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
                        despite: "${params.despite}" }
     run: db-promote
     with: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-            heir: '${steps.db.engine == "mysql" ? "" : steps.db.heir}',    # a cluster of RDS for MySQL chooses by itself
+            heir: '${steps.db.engine == "mysql" ? "" : vars.failoverTarget}',    # a cluster of RDS for MySQL chooses by itself
             steady: "${params.steady}", region: "${params.region}" }
 
   # Verify.

@@ -4,7 +4,7 @@ summary: 承認・ロック・ガード db-has-heir は呼び出し側で指定�
 parameters.database: データベースの識別子
 parameters.isCluster: クラスターの識別子かどうか
 parameters.writer: 現在のライター。インスタンスの場合は AZ
-parameters.heir: 昇格するリーダー。空なら RDS が選択
+parameters.failoverTarget: 昇格するリーダー。空なら RDS が選択
 parameters.steady: 最後に available を保つべき時間
 parameters.region: リージョン。空なら対象のリージョン
 promote.title: クラスター ${params.database} をフェイルオーバー

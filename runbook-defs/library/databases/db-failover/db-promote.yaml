@@ -5,7 +5,7 @@ parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
   writer: { type: string, description: The writer before; of an instance its zone }
-  heir: { type: string, description: The reader to promote; empty lets RDS choose }
+  failoverTarget: { type: string, formerly: heir, description: The reader to promote; empty lets RDS choose }
   steady: { type: duration, description: How long it must be available at the end }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
@@ -20,7 +20,7 @@ steps:
           region: ${params.region}
           params:
             dbClusterIdentifier: ${params.database}
-            targetDBInstanceIdentifier: ${optional.ofNonZeroValue(params.heir)}
+            targetDBInstanceIdentifier: ${optional.ofNonZeroValue(params.failoverTarget)}
         undo: { none: Failing back is another outage and so a new run. }
       - id: promoted
         title: Another member writes, and ${params.writer} is a reader

@@ -9,13 +9,13 @@ assert-1.message: ${params.database} はすでに切り替え中です。
 assert-2.message: ライターは ${steps.regions.writer} です。昇格させるセカンダリのリージョンを region に指定してください。
 finding.message: >-
   ライターは ${steps.regions.writer} です。
-  実行すると ${steps.regions.heir}（遅延 ${listed(steps.behind.millis, "不明")}）を昇格します。
+  実行すると ${steps.regions.failoverTarget}（遅延 ${listed(steps.behind.millis, "不明")}）を昇格します。
   アプリケーションから到達できるか、エンジンのバージョンが同じかを確認してください。
 switchover.title: データを失わずに ${params.region} へ切り替え
-switchover.gate: ${steps.regions.heir} をライターにしますか？同期（遅延 ${listed(steps.behind.millis, "不明")}）が終わるまで書き込みは止まります。
+switchover.gate: ${steps.regions.failoverTarget} をライターにしますか？同期（遅延 ${listed(steps.behind.millis, "不明")}）が終わるまで書き込みは止まります。
 switchover.undo: 切り戻しは別の実行で行います。
 force.title: 未反映の書き込みを破棄して ${params.region} へフェイルオーバー
-force.gate: 未反映の書き込み（遅延 ${listed(steps.behind.millis, "不明")}）を失っても ${steps.regions.heir} をライターにしますか？
+force.gate: 未反映の書き込み（遅延 ${listed(steps.behind.millis, "不明")}）を失っても ${steps.regions.failoverTarget} をライターにしますか？
 force.undo: 未反映の書き込みは失われます。
 switched.evidence: 切り替え後のメンバー
-finish-1.message: ${steps.regions.heir} がライターになりました。リージョンのエンドポイントを使うクライアントは接続先を変更してください。
+finish-1.message: ${steps.regions.failoverTarget} がライターになりました。リージョンのエンドポイントを使うクライアントは接続先を変更してください。

@@ -14,40 +14,40 @@ steps:
     keep:
       busy: result.globalClusters[0].failoverState.status != ""
       writer: result.globalClusters[0].globalClusterMembers.filter(m, m.isWriter).map(m, m.dbClusterArn).join("")
-      heir: >-
+      failoverTarget: >-
         result.globalClusters[0].globalClusterMembers
         .filter(m, !m.isWriter && m.dbClusterArn.split(":")[3] == params.region).map(m, m.dbClusterArn).join("")
   - assert: "!steps.regions.busy"
     message: ${params.database} is switching already.
-  - assert: steps.regions.heir != ""
+  - assert: steps.regions.failoverTarget != ""
     message: ${steps.regions.writer} writes. Give as "region" that of the secondary cluster that should take over.
   - id: behind
     action: aws.metric
     with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
-            dimensions: { DBClusterIdentifier: "${steps.regions.heir.split(':')[6]}" } }
+            dimensions: { DBClusterIdentifier: "${steps.regions.failoverTarget.split(':')[6]}" } }
     keep: { millis: 'result.found ? string(int(result.value)) + " ms" : ""' }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.regions.writer} writes. It would promote ${steps.regions.heir}, which is ${listed(steps.behind.millis, "an unknown time")} behind.
+        ${steps.regions.writer} writes. It would promote ${steps.regions.failoverTarget}, which is ${listed(steps.behind.millis, "an unknown time")} behind.
         Look at whether applications can reach that region, and whether both have the same engine version.
   - lock: database/${params.database}
     steps:
       - id: switchover
         title: Switch to ${params.region} without losing writes
         when: "!params.allowDataLoss"
-        gate: Make ${steps.regions.heir} the writer? Writes pause until it has caught up (${listed(steps.behind.millis, "an unknown time")}).
+        gate: Make ${steps.regions.failoverTarget} the writer? Writes pause until it has caught up (${listed(steps.behind.millis, "an unknown time")}).
         action: aws.call
         with: { service: rds, operation: SwitchoverGlobalCluster, region: "${params.region}",
                 params: { globalClusterIdentifier: "${params.database}",
-                          targetDbClusterIdentifier: "${steps.regions.heir}" } }
+                          targetDbClusterIdentifier: "${steps.regions.failoverTarget}" } }
         undo: { none: Switching back is a new run. }
       - id: force
         title: Fail over to ${params.region} and lose unreplicated writes
         when: params.allowDataLoss
-        gate: Make ${steps.regions.heir} the writer, and lose the writes that it lacks (${listed(steps.behind.millis, "an unknown time")})?
+        gate: Make ${steps.regions.failoverTarget} the writer, and lose the writes that it lacks (${listed(steps.behind.millis, "an unknown time")})?
         action: aws.call
         with:
           service: rds
@@ -55,7 +55,7 @@ steps:
           region: ${params.region}
           params:
             globalClusterIdentifier: ${params.database}
-            targetDbClusterIdentifier: ${steps.regions.heir}
+            targetDbClusterIdentifier: ${steps.regions.failoverTarget}
             allowDataLoss: true
         undo: { none: Writes that were not replicated are lost. }
       - id: switched
@@ -65,6 +65,6 @@ steps:
         evidence: The members after the switch
         until: >-
           result.globalClusters.exists(g, g.status == "available"
-          && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.heir))
+          && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.failoverTarget))
         within: 30m
-  - finish: { outcome: done, message: "${steps.regions.heir} writes. Repoint clients that use a regional endpoint." }
+  - finish: { outcome: done, message: "${steps.regions.failoverTarget} writes. Repoint clients that use a regional endpoint." }

@@ -6,5 +6,5 @@ summary: >-
   マルチ AZ インスタンスのライターとスタンバイは AZ 名で表します。
 parameters.database: データベースの識別子
 parameters.isCluster: クラスターの識別子かどうか
-parameters.heir: 昇格先。空なら最適なリーダー
+parameters.failoverTarget: 昇格先。空なら最適なリーダー
 parameters.region: リージョン。空なら対象のリージョン

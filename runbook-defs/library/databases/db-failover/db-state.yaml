@@ -6,7 +6,7 @@ summary: >-
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
-  heir: { type: string, default: "", description: Who should take over; empty for the best reader }
+  failoverTarget: { type: string, formerly: heir, default: "", description: Who should take over; empty for the best reader }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: instance
@@ -54,18 +54,18 @@ steps:
             + " " + i.dbInstanceIdentifier)).map(ranked, ranked.split(" ")[1])
   - set:
       engine: steps.cluster.engine.or(steps.instance.engine).orValue("")
-      heir: >-
+      failoverTarget: >-
         steps.members.readers.or(steps.instance.standbys).orValue([])
-        .filter(reader, params.heir in ["", reader])[?0].orValue("")
+        .filter(reader, params.failoverTarget in ["", reader])[?0].orValue("")
   - id: lag                               # the standby of an instance is synchronous
-    when: vars.cluster != "" && vars.heir != ""
+    when: vars.cluster != "" && vars.failoverTarget != ""
     action: aws.metric
     with:
       namespace: '${vars.engine == "docdb" ? "AWS/DocDB" : vars.engine == "neptune" ? "AWS/Neptune" : "AWS/RDS"}'
       metric: >-
         ${vars.engine == "docdb" ? "DBInstanceReplicaLag" : vars.engine == "neptune" ? "ClusterReplicaLag"
         : vars.engine.startsWith("aurora") ? "AuroraReplicaLag" : "ReplicaLag"}
-      dimensions: { DBInstanceIdentifier: "${vars.heir}" }
+      dimensions: { DBInstanceIdentifier: "${vars.failoverTarget}" }
       statistic: Maximum
       region: ${params.region}
     keep: { millis: '!result.found ? -1 : int(result.value * (vars.engine in ["mysql", "postgres"] ? 1000.0 : 1.0))' }
@@ -78,7 +78,7 @@ outputs:
   engine: vars.engine
   status: steps.cluster.status.or(steps.instance.status).orValue("")
   writer: steps.cluster.writer.or(steps.instance.writer).orValue("")
-  heir: vars.heir                         # empty if nobody can take over
+  heir: vars.failoverTarget                         # empty if nobody can take over
   lagMillis: steps.lag.millis.orValue(0)  # below 0 if it is unknown
   restorable: vars.restorable
   pending: vars.pending

@@ -45,7 +45,20 @@ public final class RunbooksCheckup implements Checkup {
             PART,
             Messages.of(RunbooksCheckup.class, language)
                 .text("runbooks.good", library.runbooks().size())));
-    found.addAll(leftOut(library, language));
+    found.addAll(findings(library, language));
+    return found;
+  }
+
+  /** The files that are left out, and those that replace a shipped one without saying so. */
+  public static List<Diagnosis> findings(Library library, Locale language) {
+    List<Diagnosis> found = new ArrayList<>(leftOut(library, language));
+    for (Problem problem : library.silentReplacements()) {
+      found.add(
+          Diagnosis.degraded(
+              PART,
+              problem.place().file() + ": " + ProblemText.in(problem.message(), language),
+              ProblemText.in(problem.hint().orElseThrow(), language)));
+    }
     return found;
   }
 

@@ -99,6 +99,19 @@ final class PartsTest {
   }
 
   @Test
+  void aFileThatSilentlyReplacesAShippedGuardIsReported() throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("runbooks")).resolve("own.yaml"),
+        "guard: nodes-mostly-ready\nsteps: [{ assert: target.name != '', message: No. }]\n");
+    TasukiConfiguration configuration =
+        Read.configuration(folder, "runbooks: [runbooks]\nshipped: [node-replace]\n");
+    assertThat(wrong(new RunbooksCheckup(configuration, Locale.ENGLISH).look()))
+        .singleElement()
+        .asString()
+        .contains("own.yaml: ", "these runbooks: node-replace", "replaces: shipped");
+  }
+
+  @Test
   void aKeyThatCannotBeReadOrDoesNotFitKeepsAStarterFromWorking() throws IOException {
     SigningKeys keys = SigningKeys.make("starter-1");
     Path key = folder.resolve("key");

@@ -39,11 +39,16 @@ public final class FilesChecker {
    *
    * @param runbooks without errors in them or in what they use, by id
    * @param problems errors and warnings of all files, by file, line and column
+   * @param asked the runbooks, blocks and guards of the first layer, as they were parsed
    */
-  public record Checked(SortedMap<String, CheckedRunbook> runbooks, List<Problem> problems) {
+  public record Checked(
+      SortedMap<String, CheckedRunbook> runbooks,
+      List<Problem> problems,
+      List<ParsedRunbook> asked) {
     public Checked {
       runbooks = Collections.unmodifiableSortedMap(new TreeMap<>(runbooks));
       problems = List.copyOf(problems);
+      asked = List.copyOf(asked);
     }
   }
 
@@ -136,7 +141,7 @@ public final class FilesChecker {
       }
     }
     SourceTexts sources = new SourceTexts(read.stream().map(Read::source).toList());
-    return new Checked(sound, Misreadings.named(problems.sorted(), sources));
+    return new Checked(sound, Misreadings.named(problems.sorted(), sources), bodies.getFirst());
   }
 
   /** Without those of a runbook that one in an earlier layer hides: they say what it does not. */

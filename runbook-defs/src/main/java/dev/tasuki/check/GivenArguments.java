@@ -1,6 +1,8 @@
 package dev.tasuki.check;
 
 import dev.tasuki.definition.Parameter;
+import dev.tasuki.parameter.ParameterValues;
+import dev.tasuki.parameter.ParameterValues.Complaint;
 import dev.tasuki.problem.Place;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.yaml.YamlNode;
@@ -53,15 +55,7 @@ final class GivenArguments {
       Function<String, Place> key,
       Place place) {
     for (String name : with.keySet()) {
-      Optional<Parameter> parameter =
-          parameters.stream().filter(one -> one.name().equals(name)).findFirst();
-      if (parameter.isPresent()) {
-        node.apply(name)
-            .ifPresent(
-                value ->
-                    new ParameterValue(subject, scope, parameter.get(), RunbookError.CHILD_INVALID)
-                        .check(value));
-      } else {
+      if (!checkValue(name, node, key, RunbookError.CHILD_INVALID)) {
         subject.unknown(
             RunbookError.CHILD_INVALID,
             key.apply(name),
@@ -84,5 +78,25 @@ final class GivenArguments {
             "write \"with: { %s: … }\"".formatted(parameter.name()));
       }
     }
+  }
+
+  /** Checks what is given under this name; false if no parameter has or had the name. */
+  boolean checkValue(
+      String name,
+      Function<String, Optional<YamlNode>> node,
+      Function<String, Place> key,
+      RunbookError code) {
+    Optional<Complaint> twice = ParameterValues.givenTwice(parameters, name);
+    twice.ifPresent(
+        it -> subject.error(code, key.apply(name), it.message(), it.hint().orElseThrow()));
+    for (Parameter parameter : parameters) {
+      if (parameter.name().equals(name)) {
+        parameter.names().stream()
+            .flatMap(written -> node.apply(written).stream())
+            .forEach(new ParameterValue(subject, scope, parameter, code)::check);
+        return true;
+      }
+    }
+    return twice.isPresent();
   }
 }

@@ -6,7 +6,6 @@ import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.Trigger;
 import dev.tasuki.parameter.ParameterReading;
 import dev.tasuki.problem.RunbookError;
-import java.util.Optional;
 
 /** A trigger says on which target, gives every required parameter, and nothing unknown. */
 final class TriggersFill implements Rule {
@@ -22,19 +21,16 @@ final class TriggersFill implements Rule {
         .scalar(trigger, "when")
         .ifPresent(scalar -> new ExpressionCheck(subject, scalar, scope).condition("when"));
     target(subject, trigger, scope);
+    GivenArguments given =
+        new GivenArguments(subject, scope, "it", subject.definition().parameters());
     for (String name : trigger.with().keySet()) {
-      Optional<Parameter> parameter =
-          subject.definition().parameters().stream().filter(p -> p.name().equals(name)).findFirst();
-      if (parameter.isPresent()) {
-        subject
-            .sources()
-            .node(trigger, "with", name)
-            .ifPresent(
-                value ->
-                    new ParameterValue(
-                            subject, scope, parameter.get(), RunbookError.TRIGGER_INCOMPLETE)
-                        .check(value));
-      } else if (!subject.program().broken().contains(name)) {
+      boolean known =
+          given.checkValue(
+              name,
+              key -> subject.sources().node(trigger, "with", key),
+              key -> subject.sources().keyPlace(trigger, "with", key),
+              RunbookError.TRIGGER_INCOMPLETE);
+      if (!known && !subject.program().broken().contains(name)) {
         unknown(subject, trigger, name);
       }
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param min bound of the value (numbers; durations as ISO-8601 text) or of the length (text,
  *     lists)
  * @param max as {@code min}
+ * @param formerly an earlier name, under which it may still be given
  */
 public record Parameter(
     String name,
@@ -25,9 +26,41 @@ public record Parameter(
     List<Object> choices,
     Optional<String> pattern,
     Optional<Object> min,
-    Optional<Object> max) {
+    Optional<Object> max,
+    Optional<String> formerly) {
   public Parameter {
     choices = List.copyOf(choices);
+  }
+
+  /** One without a former name. */
+  public Parameter(
+      String name,
+      ParameterType type,
+      Optional<ParameterType> of,
+      Optional<String> description,
+      boolean optional,
+      Optional<Object> defaultValue,
+      List<Object> choices,
+      Optional<String> pattern,
+      Optional<Object> min,
+      Optional<Object> max) {
+    this(
+        name,
+        type,
+        of,
+        description,
+        optional,
+        defaultValue,
+        choices,
+        pattern,
+        min,
+        max,
+        Optional.empty());
+  }
+
+  /** Its name, then its former name. */
+  public List<String> names() {
+    return formerly.map(former -> List.of(name, former)).orElse(List.of(name));
   }
 
   /** Whether a start must give it. */
@@ -36,10 +69,12 @@ public record Parameter(
   }
 
   public Parameter withDescription(Optional<String> text) {
-    return new Parameter(name, type, of, text, optional, defaultValue, choices, pattern, min, max);
+    return new Parameter(
+        name, type, of, text, optional, defaultValue, choices, pattern, min, max, formerly);
   }
 
   public Parameter withValues(Optional<Object> preset, List<Object> allowed) {
-    return new Parameter(name, type, of, description, optional, preset, allowed, pattern, min, max);
+    return new Parameter(
+        name, type, of, description, optional, preset, allowed, pattern, min, max, formerly);
   }
 }

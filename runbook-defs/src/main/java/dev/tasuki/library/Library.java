@@ -43,6 +43,8 @@ import java.util.stream.Stream;
 public final class Library {
   private static final String TEST = ".test.yaml";
   private static final int DEEPEST = 5;
+  private static final Set<RunbookError> UNKNOWN =
+      Set.of(RunbookError.FILE_UNKNOWN, RunbookError.RUNBOOK_UNKNOWN);
 
   private final SortedMap<String, CheckedRunbook> runbooks;
   private final List<Problem> problems;
@@ -111,11 +113,7 @@ public final class Library {
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration,
       Optional<BundleOrigin> bundle) {
-    Set<String> chosen =
-        configuration
-            .flatMap(TasukiConfiguration::shipped)
-            .<Set<String>>map(names -> ShippedFiles.chosen(names, problems))
-            .orElseGet(() -> ShippedFiles.folders().keySet());
+    Set<String> chosen = ShippedFiles.chosen(configuration, problems);
     List<SourceText> shipped = ShippedFiles.needed(chosen, own);
     Set<String> unwanted =
         ShippedFiles.folders().keySet().stream()
@@ -131,6 +129,7 @@ public final class Library {
     ReplacedFiles.asWarnings(
             found, () -> FilesChecker.check(List.of(shipped), catalogue, configuration).problems())
         .forEach(problems::add);
+    problems.addAll(ReplacedFiles.warnings(own, checked.asked(), chosen, catalogue));
     SortedMap<String, CheckedRunbook> runbooks = new TreeMap<>(checked.runbooks());
     runbooks.values().removeIf(runbook -> unwanted.contains(runbook.source().file()));
     List<SourceText> all = new ArrayList<>(own);
@@ -157,20 +156,19 @@ public final class Library {
             .toList();
     List<SourceText> needed =
         ShippedFiles.neededBeside(Stream.concat(files.stream(), others.stream()).toList());
-    List<Problem> found =
-        problemsOf(
-            files, FilesChecker.check(List.of(files, others, needed), catalogue, configuration));
+    FilesChecker.Checked checked =
+        FilesChecker.check(List.of(files, others, needed), catalogue, configuration);
+    List<Problem> found = problemsOf(files, checked);
     // The nearest name to an unknown one may be that of any shipped file.
-    return found.stream()
-            .noneMatch(
-                problem ->
-                    problem.code() == RunbookError.FILE_UNKNOWN
-                        || problem.code() == RunbookError.RUNBOOK_UNKNOWN)
-        ? found
-        : problemsOf(
-            files,
-            FilesChecker.check(
-                List.of(files, others, ShippedFiles.all()), catalogue, configuration));
+    if (found.stream().map(Problem::code).anyMatch(UNKNOWN::contains)) {
+      List<List<SourceText>> layers = List.of(files, others, ShippedFiles.all());
+      found = problemsOf(files, FilesChecker.check(layers, catalogue, configuration));
+    }
+    Problems problems = new Problems();
+    problems.addAll(found);
+    Set<String> chosen = ShippedFiles.chosen(configuration, new Problems());
+    problems.addAll(ReplacedFiles.warnings(files, checked.asked(), chosen, catalogue));
+    return problems.sorted();
   }
 
   private static List<Problem> problemsOf(List<SourceText> files, FilesChecker.Checked checked) {
@@ -325,6 +323,11 @@ public final class Library {
   /** Errors and warnings of all files, in the order of their names. */
   public List<Problem> problems() {
     return problems;
+  }
+
+  /** The warnings about files that replace a shipped one without saying so. */
+  public List<Problem> silentReplacements() {
+    return problems.stream().filter(ReplacedFiles::isSilentReplacement).toList();
   }
 
   /** Errors in the files of the bundle itself, not in the shipped ones behind it. */

@@ -1,5 +1,6 @@
 package dev.tasuki.library;
 
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.message.ResourceText;
 import dev.tasuki.parse.EachFile;
 import dev.tasuki.problem.NearestName;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -77,6 +79,14 @@ public final class ShippedFiles {
     return files;
   }
 
+  /** The runbook, block or guard of this id. */
+  static Optional<SourceText> definition(String id) {
+    return INDEX.stream()
+        .filter(file -> file.id().equals(id) && file.ending().equals(".yaml"))
+        .findFirst()
+        .map(Listed::read);
+  }
+
   /** All but tests. */
   static List<SourceText> all() {
     return INDEX.stream().filter(file -> !file.test()).map(Listed::read).toList();
@@ -86,9 +96,11 @@ public final class ShippedFiles {
     return INDEX.stream().filter(Listed::test).map(Listed::read).toList();
   }
 
-  /** The ids of the runbooks that these names of runbooks and folders mean. */
-  static SortedSet<String> chosen(List<String> names, Problems problems) {
+  /** The ids of the runbooks that {@code shipped} of the configuration means; all without it. */
+  static Set<String> chosen(Optional<TasukiConfiguration> configuration, Problems problems) {
     SortedMap<String, String> folders = folders();
+    List<String> names =
+        configuration.flatMap(TasukiConfiguration::shipped).orElse(List.copyOf(folders.keySet()));
     SortedSet<String> known = new TreeSet<>(folders.keySet());
     known.addAll(folders.values());
     for (String name : names) {
@@ -105,7 +117,7 @@ public final class ShippedFiles {
     folders
         .entrySet()
         .removeIf(one -> !names.contains(one.getKey()) && !names.contains(one.getValue()));
-    return new TreeSet<>(folders.keySet());
+    return folders.keySet();
   }
 
   /**

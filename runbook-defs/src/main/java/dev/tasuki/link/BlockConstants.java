@@ -7,6 +7,7 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.Probe;
 import dev.tasuki.definition.Step;
 import dev.tasuki.expression.TemplateText;
+import dev.tasuki.parameter.ParameterValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,8 +36,9 @@ final class BlockConstants {
   /** Of a block that is run here. */
   BlockConstants inside(List<Parameter> parameters, SortedMap<String, Object> with) {
     SortedMap<String, Object> known = new TreeMap<>();
+    SortedMap<String, Object> renamed = ParameterValues.renamed(parameters, with);
     for (Parameter parameter : parameters) {
-      Optional<Object> given = Optional.ofNullable(with.get(parameter.name()));
+      Optional<Object> given = Optional.ofNullable(renamed.get(parameter.name()));
       (given.isPresent() ? given.flatMap(this::constant) : parameter.defaultValue())
           .ifPresent(value -> known.put(parameter.name(), value));
     }

@@ -15,6 +15,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Trigger;
 import dev.tasuki.parameter.ParameterReading;
+import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.parse.ParsedRunbook;
 import dev.tasuki.parse.Sources;
 import dev.tasuki.type.ValueType;
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * Gives every input the value that its type wants, now that all files are there to ask for it: text
- * keeps the letters that it is written with. See {@link TypedJson}.
+ * keeps the letters that it is written with. See {@link TypedJson}. A parameter that is given under
+ * its former name gets its present one.
  */
 final class TypedInputs extends Rewriting {
   private final Catalogue catalogue;
@@ -98,7 +100,7 @@ final class TypedInputs extends Rewriting {
               new Step.Run(
                   run.head(),
                   run.runbook(),
-                  typed(run, run.with(), of(run.runbook()), "with"),
+                  arguments(run, run.with(), parameters(run.runbook()), "with"),
                   run.mode(),
                   run.await(),
                   run.cover());
@@ -106,7 +108,7 @@ final class TypedInputs extends Rewriting {
               new Step.Block(
                   block.head(),
                   block.block(),
-                  typed(block, block.with(), of(block.parameters()), "with"),
+                  arguments(block, block.with(), block.parameters(), "with"),
                   block.parameters(),
                   block.steps(),
                   block.outputs(),
@@ -117,10 +119,10 @@ final class TypedInputs extends Rewriting {
                   finish.outcome(),
                   finish.message(),
                   finish.next(),
-                  typed(
+                  arguments(
                       finish,
                       finish.with(),
-                      finish.next().map(this::of).orElse(of(List.of())),
+                      finish.next().map(this::parameters).orElse(List.of()),
                       "finish",
                       "with"));
           case Step.Leaf _, Step.Composite _ -> step;
@@ -151,7 +153,7 @@ final class TypedInputs extends Rewriting {
   GuardUse guard(GuardUse use) {
     List<Parameter> parameters =
         directory.guard(use.guard()).map(file -> file.definition().parameters()).orElse(List.of());
-    GuardUse now = new GuardUse(use.guard(), typed(use, use.with(), of(parameters), use.guard()));
+    GuardUse now = new GuardUse(use.guard(), arguments(use, use.with(), parameters, use.guard()));
     made(now, use);
     return now;
   }
@@ -162,7 +164,7 @@ final class TypedInputs extends Rewriting {
             trigger.source(),
             trigger.when(),
             trigger.target(),
-            typed(trigger, trigger.with(), of(parameters), "with"),
+            arguments(trigger, trigger.with(), parameters, "with"),
             trigger.start(),
             trigger.schedule(),
             trigger.otherwise());
@@ -179,20 +181,27 @@ final class TypedInputs extends Rewriting {
     };
   }
 
-  private Wanted of(Template runbook) {
-    return of(
-        directory
-            .runnable(runbook.text())
-            .map(file -> file.definition().parameters())
-            .orElse(List.of()));
+  private List<Parameter> parameters(Template runbook) {
+    return directory
+        .runnable(runbook.text())
+        .map(file -> file.definition().parameters())
+        .orElse(List.of());
   }
 
   private static Wanted of(List<Parameter> parameters) {
     return input ->
         parameters.stream()
-            .filter(parameter -> parameter.name().equals(input))
+            .filter(parameter -> parameter.names().contains(input))
             .map(ParameterReading::typeOf)
             .findFirst();
+  }
+
+  private SortedMap<String, Object> arguments(
+      Object part, SortedMap<String, Object> with, List<Parameter> parameters, String... path) {
+    SortedMap<String, Object> renamed =
+        ParameterValues.renamed(parameters, typed(part, with, of(parameters), path));
+    changed |= !renamed.equals(with);
+    return renamed;
   }
 
   private SortedMap<String, Object> typed(

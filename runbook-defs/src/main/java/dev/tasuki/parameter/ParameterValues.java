@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -60,7 +61,8 @@ public final class ParameterValues {
     return check(parameters, "it", given);
   }
 
-  private static Checked check(List<Parameter> parameters, String owner, Map<String, ?> given) {
+  private static Checked check(List<Parameter> parameters, String owner, Map<String, ?> written) {
+    SortedMap<String, Object> given = renamed(parameters, written);
     SortedMap<String, Object> values = new TreeMap<>();
     List<Complaint> complaints = new ArrayList<>();
     SortedSet<String> known = new TreeSet<>();
@@ -79,16 +81,58 @@ public final class ParameterValues {
         case ParameterReading.Bad bad -> complaints.add(wrong(parameter, value.get(), bad));
       }
     }
-    for (String name : new TreeSet<>(given.keySet())) {
+    for (String name : given.keySet()) {
       if (!known.contains(name)) {
         complaints.add(
-            new Complaint(
-                name,
-                "%s has no parameter \"%s\"".formatted(owner, shown(name)),
-                NearestName.hint(name, known, "parameters")));
+            givenTwice(parameters, name)
+                .orElseGet(
+                    () ->
+                        new Complaint(
+                            name,
+                            "%s has no parameter \"%s\"".formatted(owner, shown(name)),
+                            NearestName.hint(name, known, "parameters"))));
       }
     }
     return new Checked(values, complaints);
+  }
+
+  /**
+   * The values under the present names of their parameters. A former name stays only beside the
+   * present one with another value, which is a mistake: see {@link #givenTwice}.
+   */
+  public static SortedMap<String, Object> renamed(
+      List<Parameter> parameters, Map<String, ?> given) {
+    NavigableMap<String, Object> values = new TreeMap<>(given);
+    for (Parameter parameter : parameters) {
+      Object former = parameter.formerly().map(values::remove).orElse(null);
+      if (former != null) {
+        Object present = values.putIfAbsent(parameter.name(), former);
+        if (present != null && !same(parameter, present, former)) {
+          values.put(parameter.formerly().orElseThrow(), former);
+        }
+      }
+    }
+    return values;
+  }
+
+  private static boolean same(Parameter parameter, Object one, Object other) {
+    return one.equals(other)
+        || (ParameterReading.of(parameter, one) instanceof ParameterReading.Good good
+            && good.equals(ParameterReading.of(parameter, other)));
+  }
+
+  /** The complaint about a former name that {@link #renamed} has left; empty for other names. */
+  public static Optional<Complaint> givenTwice(List<Parameter> parameters, String name) {
+    return parameters.stream()
+        .filter(parameter -> parameter.formerly().equals(Optional.of(name)))
+        .findFirst()
+        .map(
+            parameter ->
+                new Complaint(
+                    name,
+                    "parameter %s is also given under its former name \"%s\", with another value"
+                        .formatted(parameter.name(), name),
+                    Optional.of("give only %s".formatted(parameter.name()))));
   }
 
   private static Complaint missing(Parameter parameter) {

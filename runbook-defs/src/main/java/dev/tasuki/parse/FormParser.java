@@ -41,6 +41,7 @@ final class FormParser {
         new ParameterParser(file)
             .parameter(
                 name,
+                Optional.empty(),
                 reader,
                 preset.isPresent() ? Optional.empty() : reader.find("default"),
                 choices.isPresent() ? List.of() : reader.list("choices"));

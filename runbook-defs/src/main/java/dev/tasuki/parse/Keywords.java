@@ -41,6 +41,7 @@ final class Keywords {
           PhaseName.ACT,
           PhaseName.VERIFY);
   static final SortedMap<String, ChildMode> CHILD_MODES = of(ChildMode.values(), ChildMode::word);
+  static final SortedMap<String, String> REPLACED = of(new String[] {"shipped"}, word -> word);
   static final SortedMap<String, Risk> RISKS = of(Risk.values(), Risk::word);
 
   /** The source that no alert comes from. */

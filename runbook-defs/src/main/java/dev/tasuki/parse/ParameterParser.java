@@ -12,8 +12,10 @@ import dev.tasuki.yaml.TypedJson;
 import dev.tasuki.yaml.YamlNode;
 import dev.tasuki.yaml.YamlNode.Entry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the {@code parameters} of a runbook. */
 final class ParameterParser {
@@ -25,6 +27,7 @@ final class ParameterParser {
 
   List<Parameter> parameters(List<Entry> entries) {
     List<Parameter> parameters = new ArrayList<>();
+    Set<String> taken = new HashSet<>(entries.stream().map(Entry::name).toList());
     for (Entry entry : entries) {
       NameRules.checkName(entry.key(), "the parameter", file.problems);
       Optional<Parameter> parameter =
@@ -32,7 +35,11 @@ final class ParameterParser {
               .flatMap(
                   reader ->
                       parameter(
-                          entry.name(), reader, reader.find("default"), reader.list("choices")));
+                          entry.name(),
+                          formerly(reader, taken),
+                          reader,
+                          reader.find("default"),
+                          reader.list("choices")));
       if (parameter.isPresent()) {
         file.sources.put(parameter.get(), entry.value());
         parameters.add(parameter.get());
@@ -43,6 +50,21 @@ final class ParameterParser {
     return parameters;
   }
 
+  private Optional<String> formerly(MappingReader reader, Set<String> taken) {
+    Optional<YamlNode.Scalar> former =
+        reader
+            .scalar("formerly")
+            .filter(name -> NameRules.checkName(name, "the parameter", file.problems));
+    if (former.isPresent() && !taken.add(former.get().text())) {
+      file.problems.error(
+          RunbookError.NAME_REPEATED,
+          former.get().place(),
+          "the former name \"%s\" is already a name of a parameter".formatted(former.get().text()));
+      return Optional.empty();
+    }
+    return former.map(YamlNode.Scalar::text);
+  }
+
   /**
    * Reads one parameter.
    *
@@ -50,7 +72,11 @@ final class ParameterParser {
    * @param choices its choices, where they are written out
    */
   Optional<Parameter> parameter(
-      String name, MappingReader reader, Optional<YamlNode> preset, List<YamlNode> choices) {
+      String name,
+      Optional<String> formerly,
+      MappingReader reader,
+      Optional<YamlNode> preset,
+      List<YamlNode> choices) {
     Optional<ParameterType> type =
         reader.require("type").flatMap(value -> reader.word("type", Keywords.TYPES));
     Optional<ParameterType> of = reader.word("of", Keywords.TYPES);
@@ -82,7 +108,8 @@ final class ParameterParser {
             List.of(),
             pattern,
             min.flatMap(node -> bound("min", type.get(), node)),
-            max.flatMap(node -> bound("max", type.get(), node)));
+            max.flatMap(node -> bound("max", type.get(), node)),
+            formerly);
     List<Object> allowed = new ArrayList<>();
     // The choices of a list are those of its items.
     Parameter item =

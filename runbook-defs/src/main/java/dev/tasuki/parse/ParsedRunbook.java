@@ -3,7 +3,10 @@ package dev.tasuki.parse;
 import dev.tasuki.definition.GuardDefinition;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.RunbookDefinition;
+import dev.tasuki.problem.Place;
+import dev.tasuki.yaml.YamlNode.Scalar;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -28,6 +31,11 @@ public record ParsedRunbook(
         definition.title(),
         definition.parameters(),
         definition.body().getFirst().steps());
+  }
+
+  /** Where it says {@code replaces: shipped}. That is no part of the definition or its digest. */
+  public Optional<Place> replacesShipped() {
+    return sources.scalar(definition, "replaces").map(Scalar::place);
   }
 
   public String file() {

@@ -77,6 +77,7 @@ final class PartParser {
         scalar -> NameRules.checkId(scalar, "the " + kind.word() + "'s id", file.problems));
     String name = id.map(Scalar::text).orElse("");
     String title = top.text("title").orElse(name);
+    var _ = top.word("replaces", Keywords.REPLACED);
     Optional<String> summary = top.text("summary");
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<YamlNode> items = top.list("steps");

@@ -45,6 +45,7 @@ final class RunbookParser {
     String title = top.requireText("title").orElse("");
     String category = top.requireText("category").orElse("");
     String owner = owner();
+    var _ = top.word("replaces", Keywords.REPLACED);
     Optional<String> summary = top.text("summary");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
     TargetKind target =

@@ -146,7 +146,7 @@ public final class TrialParser {
 
   private ValueType type(String parameter) {
     return context.runbook.definition().parameters().stream()
-        .filter(one -> one.name().equals(parameter))
+        .filter(one -> one.names().contains(parameter))
         .map(ParameterReading::typeOf)
         .findFirst()
         .orElse(new ValueType.Dyn());

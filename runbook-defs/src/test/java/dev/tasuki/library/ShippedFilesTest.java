@@ -151,7 +151,7 @@ final class ShippedFilesTest {
       throws IOException {
     Files.writeString(
         folder.resolve("mine.yaml"),
-        "guard: node-not-ready\ntitle: Mine\nsteps: [{ assert: target.name != '', message: No. }]");
+        "guard: node-not-ready\nreplaces: shipped\nsteps: [{ assert: target.name != '', message: No. }]");
 
     Library library = configured(folder, "runbooks: [.]\nshipped: [node-replace]");
 

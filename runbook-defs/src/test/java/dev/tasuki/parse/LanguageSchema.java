@@ -28,6 +28,8 @@ final class LanguageSchema {
   private static final String COMMENT =
       "Generated; do not edit. `mvn -pl runbook-defs -am test -Dtest=LanguageSchemaTest"
           + " -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true` writes it anew.";
+  private static final Map<String, Object> REPLACES =
+      word("It is meant to replace the shipped file of its id.", Keywords.REPLACED.keySet());
 
   private final Map<String, Object> definitions = new LinkedHashMap<>();
 
@@ -36,9 +38,13 @@ final class LanguageSchema {
     part(FileKind.BLOCK);
     part(FileKind.GUARD);
     TrialSchema.define(definitions);
-    definitions.put("parameter", parameter("A parameter.", "Its value if none is given."));
+    Map<String, Object> parameter = new LinkedHashMap<>(field("Its value if none is given."));
+    parameter.put("formerly", text("An earlier name, under which it may still be given."));
+    definitions.put("parameter", object("A parameter.", List.of("type"), parameter));
     definitions.put(
-        "field", parameter("A field; default and choices may be templates.", "Preset."));
+        "field",
+        object(
+            "A field; default and choices may be templates.", List.of("type"), field("Preset.")));
     definitions.put("trigger", trigger());
     StepSchema.define(definitions);
     StepSchema.parts(definitions);
@@ -74,6 +80,7 @@ final class LanguageSchema {
     keys.put("title", text("The text that is shown."));
     keys.put("category", text("A word to find it by, such as node."));
     keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
+    keys.put("replaces", REPLACES);
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put(
         "symptoms", list("What responders observe; used by the search.", text("A short phrase.")));
@@ -129,6 +136,7 @@ final class LanguageSchema {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put(kind.word(), id(kind.meaning(), SchemaParts.KEBAB));
     keys.put("title", text("The title that is shown; the id if left out."));
+    keys.put("replaces", REPLACES);
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put("parameters", parameters());
     keys.put("steps", list("What it does.", ref("step")));
@@ -142,21 +150,17 @@ final class LanguageSchema {
     return named("Name to type; expressions read params.NAME.", ref("parameter"));
   }
 
-  private static Map<String, Object> parameter(String what, String preset) {
-    return object(
-        what,
-        List.of("type"),
-        schema(
-            "type", word("What it holds.", Keywords.TYPES.keySet()),
-            "of", word("What a list holds.", Keywords.TYPES.keySet()),
-            "description", text("The text that is shown."),
-            "default", anything(preset),
-            "optional", bool("It may be absent: expressions see an optional."),
-            "choices",
-                schema("description", "The only values.", "type", List.of("array", "string")),
-            "pattern", text("RE2, over the whole value."),
-            "min", anything("The least value, or length of a text or list."),
-            "max", anything("The largest value, or length of a text or list.")));
+  private static Map<String, Object> field(String preset) {
+    return schema(
+        "type", word("What it holds.", Keywords.TYPES.keySet()),
+        "of", word("What a list holds.", Keywords.TYPES.keySet()),
+        "description", text("The text that is shown."),
+        "default", anything(preset),
+        "optional", bool("It may be absent: expressions see an optional."),
+        "choices", schema("description", "The only values.", "type", List.of("array", "string")),
+        "pattern", text("RE2, over the whole value."),
+        "min", anything("The least value, or length of a text or list."),
+        "max", anything("The largest value, or length of a text or list."));
   }
 
   private static Map<String, Object> trigger() {

@@ -135,6 +135,14 @@ class DialogsIT {
     assertThat(alice.awaitWindow("parameter:").json().toString()).contains("many", "soon");
   }
 
+  @Test
+  void aValueUnderAFormerNameIsPutIntoTheFieldOfThePresentName() throws Exception {
+    alice.command("start every-type amount=many");
+    assertThat(alice.awaitWindow("parameter:count").json().toString())
+        .contains("many")
+        .doesNotContain("amount");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -6,7 +6,7 @@ target: cluster
 parameters:
   namespace: { type: name }
   nodes: { type: list, of: name, optional: true }
-  count: { type: int, default: 2, min: 1, max: 5 }
+  count: { type: int, formerly: amount, default: 2, min: 1, max: 5 }
   ratio: { type: number, default: 0.5 }
   force: { type: bool, default: false }
   patience: { type: duration, default: 5m, max: 30m }

@@ -96,10 +96,10 @@ public final class ClientStarts {
   /** Else a system would take an earlier dry run for the change that it asks for now. */
   private void checkSame(StartRequest request, String run) {
     StartRecord first = timeline.start(run);
-    SortedMap<String, Object> values =
-        runbooks.get(request.runbook()).parameters(request.parameters());
+    StartableRunbook runbook = runbooks.get(request.runbook());
+    SortedMap<String, Object> values = runbook.parameters(request.parameters());
     if (!first.mode().word().equals(request.mode().orElse(Mode.DRY_RUN.word()))
-        || !Json.write(first.parameters()).equals(Json.write(values))) {
+        || !Json.write(runbook.renamed(first.parameters())).equals(Json.write(values))) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
           "this Idempotency-Key has started \"%s\" with another mode or other parameters; send a new key for a new run"

@@ -53,18 +53,20 @@ final class Candidates {
   /** A team's own runbook of a shipped id may have other parameters. */
   private static Candidate candidate(
       RunbookDefinition runbook, List<String> words, SortedMap<String, Object> known) {
-    SortedMap<String, Object> values = WantedDiagnoses.values(words);
+    SortedMap<String, Object> values =
+        ParameterValues.renamed(runbook.parameters(), WantedDiagnoses.values(words));
     values.keySet().retainAll(runbook.parameters().stream().map(Parameter::name).toList());
     List<String> required =
         runbook.parameters().stream().filter(Parameter::required).map(Parameter::name).toList();
     // What is known belongs together, and not to what a probe has found.
     if (values.isEmpty()) {
+      Map<String, Object> renamed = ParameterValues.renamed(runbook.parameters(), known);
       // An empty default stands for a value that only some cases need, such as a namespace.
       runbook.parameters().stream()
           .filter(it -> it.required() || it.defaultValue().equals(Optional.of("")))
           .map(Parameter::name)
-          .filter(it -> known.containsKey(it))
-          .forEach(it -> values.put(it, known.get(it)));
+          .filter(renamed::containsKey)
+          .forEach(it -> values.put(it, renamed.get(it)));
     }
     return new Candidate(
         runbook.id(), values, required.stream().filter(it -> !values.containsKey(it)).toList());

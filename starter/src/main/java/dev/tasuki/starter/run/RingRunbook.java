@@ -115,14 +115,16 @@ public final class RingRunbook implements StartableRunbook {
   private static Child child(
       StartableRunbook each, Target target, SortedMap<String, Object> given) {
     String own = target.name() + ".";
-    SortedMap<String, Object> values = new TreeMap<>(given);
+    SortedMap<String, Object> values = each.renamed(given);
     values.keySet().removeIf(name -> name.contains("."));
+    SortedMap<String, Object> ofTarget = new TreeMap<>();
     given.forEach(
         (name, value) -> {
           if (name.startsWith(own)) {
-            values.put(name.substring(own.length()), value);
+            ofTarget.put(name.substring(own.length()), value);
           }
         });
+    values.putAll(each.renamed(ofTarget));
     try {
       return new Child(target, each.parameters(values));
     } catch (RunbookException e) {

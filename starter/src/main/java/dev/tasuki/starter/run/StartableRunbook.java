@@ -5,6 +5,7 @@ import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.TriggerStart;
 import dev.tasuki.library.BundleOrigin;
+import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.pinned.PinnedRunbook;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public interface StartableRunbook {
    * @throws dev.tasuki.problem.RunbookException {@code PARAMETER_INVALID} with all complaints
    */
   SortedMap<String, Object> parameters(SortedMap<String, Object> given);
+
+  /** The values under the present names of their parameters; not checked. */
+  default SortedMap<String, Object> renamed(SortedMap<String, Object> given) {
+    return ParameterValues.renamed(definition().parameters(), given);
+  }
 
   /**
    * Given values without those that an optional parameter cannot take: nobody is there who could

@@ -28,6 +28,12 @@ final class CandidatesTest {
   }
 
   @Test
+  void aParameterMayBeGivenUnderItsFormerName() {
+    assertThat(read("db-failover database=shop heir=shop-2"))
+        .containsExactly("db-failover {database=shop, failoverTarget=shop-2} []");
+  }
+
+  @Test
   void whatIsKnownFillsWhatIsRequiredAndIsNotMixedWithAFinding() {
     assertThat(read("release-rollback", "pod-crashloop-recover namespace=mail", "db-failover"))
         .containsExactly(

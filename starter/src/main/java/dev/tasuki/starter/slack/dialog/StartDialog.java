@@ -17,6 +17,7 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.runmessage.RunButtons;
 import dev.tasuki.slackapp.SlackApp;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +48,10 @@ record StartDialog(
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
-            .anyMatch(one -> one.required() && !request.parameters().containsKey(one.name()));
+            .anyMatch(
+                one ->
+                    one.required()
+                        && Collections.disjoint(one.names(), request.parameters().keySet()));
     if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
       return form.open(visit, request);
     }
@@ -215,9 +219,10 @@ record StartDialog(
     Optional<String> reason = take.apply("reason");
     SortedMap<String, Object> parameters = new TreeMap<>();
     for (Parameter parameter : runbook.parameters()) {
-      take.apply(parameter.name())
-          .ifPresent(
-              value -> parameters.put(parameter.name(), ParameterFields.tidy(parameter, value)));
+      for (String name : parameter.names()) {
+        take.apply(name)
+            .ifPresent(value -> parameters.put(name, ParameterFields.tidy(parameter, value)));
+      }
     }
     Optional<String> incident = take.apply("run.incident").or(() -> take.apply("incident"));
     Optional<String> drill = take.apply("run.drill").or(() -> take.apply("drill"));

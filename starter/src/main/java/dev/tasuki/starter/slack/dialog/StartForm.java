@@ -7,8 +7,10 @@ import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.blockkit.StartOffer;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.json.Json;
+import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.problem.NearestName;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
@@ -99,16 +101,12 @@ record StartForm(RunService service, LoadedChoices choices) {
                   InputElement.loading(TARGET, false, target.stream().toList()))
               .reporting());
     }
-    runbook
-        .parameters()
-        .forEach(
-            parameter ->
-                blocks.add(
-                    ParameterFields.of(
-                        visit,
-                        parameter,
-                        Optional.ofNullable(given.parameters().get(parameter.name())),
-                        runbook.target() == TargetKind.CLUSTER)));
+    Map<String, Object> values = ParameterValues.renamed(runbook.parameters(), given.parameters());
+    for (Parameter parameter : runbook.parameters()) {
+      Optional<Object> value = Optional.ofNullable(values.get(parameter.name()));
+      blocks.add(
+          ParameterFields.of(visit, parameter, value, runbook.target() == TargetKind.CLUSTER));
+    }
     blocks.add(
         Block.Input.of(
             "mode",
