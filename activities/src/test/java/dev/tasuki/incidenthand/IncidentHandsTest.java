@@ -117,7 +117,7 @@ class IncidentHandsTest {
             .map(run -> new IncidentView.Obstacle(run, IncidentView.Cause.RUN, run, ""))
             .toList();
     GetIncident.Output read = hands.act(GetIncident.CONTRACT, Map.of("id", "142"));
-    assertThat(read.obstacles()).containsExactly("The run node-replace/prod-a/n is not over");
+    assertThat(read.obstacles()).containsExactly("The run node-replace/prod-a/n has not ended");
     assertThat(read.reviewDue()).isEqualTo(RecordedIncidents.OPENED.plus(Duration.ofDays(14)));
   }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "drill",
-    description = "Plays an incident for practice, on targets that are marked for drills.",
+    description = "Simulates an incident for practice, on targets that are marked for drills.",
     subcommands = {
       DrillGroup.Check.class,
       DrillGroup.Start.class,
@@ -45,9 +45,7 @@ final class DrillGroup extends CommandGroup {
     return DrillText.of(drills, terminal.language(), terminal.zone()).plain();
   }
 
-  @Command(
-      name = "check",
-      description = "All that is wrong with the form of a scenario; nothing is played.")
+  @Command(name = "check", description = "Checks the syntax of a scenario without running it.")
   static final class Check extends TerminalCommand {
     @Parameters(paramLabel = "FILE", description = "The scenario.")
     Path file = Path.of("");
@@ -60,7 +58,7 @@ final class DrillGroup extends CommandGroup {
     }
   }
 
-  @Command(name = "start", description = "Plays a scenario; the starter keeps its timeline.")
+  @Command(name = "start", description = "Starts a drill from a scenario.")
   static final class Start extends ServerCommand {
     @Parameters(paramLabel = "FILE", description = "The scenario.")
     Path file = Path.of("");
@@ -81,7 +79,7 @@ final class DrillGroup extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "The latest drill of each target, with its score beside the last one.")
+      description = "Shows the latest drill of each target, with its score and the previous one.")
   static final class Show extends ServerCommand {
     @Override
     ExitCode execute() {
@@ -106,7 +104,7 @@ final class DrillGroup extends CommandGroup {
 
   @Command(
       name = "abort",
-      description = "Ends a drill at once and puts everything back; anybody may.")
+      description = "Ends a drill at once and rolls back its changes. Anyone may do this.")
   static final class Abort extends ServerCommand {
     @Parameters(paramLabel = "WORD", description = "The abort word of the drill.")
     String word = "";

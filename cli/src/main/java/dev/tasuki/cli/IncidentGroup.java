@@ -1,10 +1,17 @@
 package dev.tasuki.cli;
 
+import dev.tasuki.incident.IncidentCommandNames;
+import java.util.Map;
+import java.util.Stack;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 
 @Command(
     name = "incident",
-    description = "Opens incidents, shows and commands them, and writes their reports.",
+    description = "Opens, shows and manages incidents, and writes their reports.",
+    preprocessor = IncidentGroup.FormerNames.class,
     subcommands = {
       IncidentOpenCommand.class,
       IncidentReadings.Listing.class,
@@ -36,4 +43,16 @@ import picocli.CommandLine.Command;
       IncidentRecording.Sign.class,
       IncidentReadings.Figures.class
     })
-final class IncidentGroup extends CommandGroup {}
+final class IncidentGroup extends CommandGroup {
+  /** Accepts the former names of subcommands. Help would list picocli's own aliases. */
+  static final class FormerNames implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
+      if (!arguments.isEmpty()) {
+        arguments.push(IncidentCommandNames.current(arguments.pop()));
+      }
+      return false;
+    }
+  }
+}

@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
 final class IncidentLeading {
   private IncidentLeading() {}
 
-  @Command(name = "acknowledge", description = "Answers a call; the first who answers commands.")
+  @Command(
+      name = "acknowledge",
+      description = "Acknowledges a page; the first to do so becomes commander.")
   static final class Acknowledge extends OneIncidentCommand {
     @Override
     ExitCode execute() {
@@ -23,23 +25,33 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "news", description = "Says how it stands; the next news is due from now.")
+  @Command(
+      name = "status-update",
+      description = "Posts a status update, and restarts the time until the next is due.")
   static final class News extends OneIncidentCommand {
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "The news.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "The update.")
     List<String> words = new ArrayList<>();
 
-    @Option(names = "--outside", description = "It was told to customers, partners or the press.")
+    @Option(
+        names = "--customer",
+        description = "Records an update for customers, partners or the press.")
+    boolean customer;
+
+    @Option(names = "--outside", hidden = true, description = "The former name of --customer.")
     boolean outside;
 
     @Override
     ExitCode execute() {
-      return send(new IncidentCommand.News(joined(words), outside));
+      if (customer && outside) {
+        throw wrongUsage("incident.customer-twice");
+      }
+      return send(new IncidentCommand.News(joined(words), customer || outside));
     }
   }
 
   @Command(
       name = "severity",
-      description = "Anybody raises it; only the commander lowers it, with a reason.")
+      description = "Changes the severity. Only the commander may lower it, with a reason.")
   static final class Severity extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "SEV", description = "sev1 to sev4.")
     String severity = "";
@@ -55,7 +67,7 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "phase", description = "Says how far the response has come.")
+  @Command(name = "phase", description = "Changes the phase of the response.")
   static final class Phase extends OneIncidentCommand {
     @Parameters(
         index = "1",
@@ -76,7 +88,9 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "hand-over", description = "Offers the command; you keep it until it is taken.")
+  @Command(
+      name = "hand-over",
+      description = "Asks someone to take over; you remain commander until they accept.")
   static final class HandOver extends OneIncidentCommand {
     @Parameters(
         index = "1",
@@ -114,7 +128,7 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "take", description = "Takes the command that is offered.")
+  @Command(name = "take", description = "Takes over as incident commander.")
   static final class Take extends OneIncidentCommand {
     @Parameters(
         index = "1..*",
@@ -129,7 +143,9 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "deputy", description = "Names who is called first when another has to command.")
+  @Command(
+      name = "deputy",
+      description = "Names the deputy, who is paged first to relieve the commander.")
   static final class Deputy extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "PERSON", description = "Name of a member.")
     String person = "";
@@ -140,12 +156,12 @@ final class IncidentLeading {
     }
   }
 
-  @Command(name = "call", description = "Calls a person or a group until one answers.")
+  @Command(name = "page", description = "Pages a person or a group until someone acknowledges.")
   static final class Call extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "WHO", description = "A person, or a group with @.")
     String who = "";
 
-    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "What for.")
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "The reason.")
     List<String> words = new ArrayList<>();
 
     @Override
@@ -156,13 +172,14 @@ final class IncidentLeading {
 
   @Command(
       name = "close",
-      description = "Closes it, unless a run, a debt, a leftover or a duty is open.")
+      description =
+          "Closes the incident, unless a run, failed rollback, cleanup item or regulatory notification is open.")
   static final class Close extends OneIncidentCommand {
     @Parameters(
         index = "1..*",
         arity = "0..*",
         paramLabel = "TEXT",
-        description = "Why; needed where it is not resolved.")
+        description = "The reason; required if the incident is not resolved.")
     List<String> words = new ArrayList<>();
 
     @Override

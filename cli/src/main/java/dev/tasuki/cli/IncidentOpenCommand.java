@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "open", description = "Opens an incident, and calls people as its severity says.")
+@Command(
+    name = "open",
+    description = "Opens an incident, and pages responders according to its severity.")
 final class IncidentOpenCommand extends ServerCommand {
   @Parameters(arity = "1..*", paramLabel = "TITLE", description = "What is wrong, in one line.")
   List<String> title = new ArrayList<>();
@@ -23,22 +25,22 @@ final class IncidentOpenCommand extends ServerCommand {
       names = "--severity",
       paramLabel = "SEV",
       required = true,
-      description = "sev1 to sev4; in doubt the worse one.")
+      description = "sev1 to sev4; when in doubt, the higher one.")
   String severity = "";
 
-  @Option(names = "--service", paramLabel = "NAME", description = "The service that is hit.")
+  @Option(names = "--service", paramLabel = "NAME", description = "The affected service.")
   String service = "";
 
   @Option(
       names = "--target",
       paramLabel = "T",
-      description = "A cluster or account; as often as needed.")
+      description = "A cluster or account; may be repeated.")
   List<String> targets = new ArrayList<>();
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Why this severity.")
   String reason = "";
 
-  @Option(names = "--security", description = "Calls the CSIRT as well.")
+  @Option(names = "--security", description = "Pages the CSIRT as well.")
   boolean security;
 
   @Option(
@@ -47,13 +49,15 @@ final class IncidentOpenCommand extends ServerCommand {
       description = "The only group that sees it.")
   String restrictedTo = "";
 
-  @Option(names = "--drill", description = "It is practice, on targets that are marked for drills.")
+  @Option(
+      names = "--drill",
+      description = "Opens it as a drill, on targets that are marked for drills.")
   boolean drill;
 
   @Option(
       names = "--detected",
       paramLabel = "TIME",
-      description = "When it was noticed, such as 02:40; left out, now.")
+      description = "When it was noticed, such as 02:40; default: now.")
   @Nullable String detected;
 
   @Override

@@ -46,7 +46,7 @@ final class IncidentReadings {
     @Option(
         names = "--language",
         paramLabel = "en|ja",
-        description = "Left out, that of tasuki.yml.")
+        description = "Default: the language of tasuki.yml.")
     @Nullable Language language;
 
     @Option(names = "--pdf", paramLabel = "FILE", description = "Writes it as PDF to this file.")
@@ -78,9 +78,9 @@ final class IncidentReadings {
     }
   }
 
-  @Command(name = "list", description = "The open incidents, the newest first.")
+  @Command(name = "list", description = "Lists the open incidents, newest first.")
   static final class Listing extends ServerCommand {
-    @Option(names = "--all", description = "Also the closed ones.")
+    @Option(names = "--all", description = "Includes closed incidents.")
     boolean all;
 
     @Override
@@ -102,7 +102,9 @@ final class IncidentReadings {
     }
   }
 
-  @Command(name = "show", description = "How an incident stands, and what it waits for.")
+  @Command(
+      name = "show",
+      description = "Shows the status of an incident, and what it is waiting for.")
   static final class Show extends OneIncidentCommand {
     @Override
     ExitCode execute() {
@@ -110,7 +112,7 @@ final class IncidentReadings {
     }
   }
 
-  @Command(name = "log", description = "Everything that was said and done in an incident.")
+  @Command(name = "log", description = "Shows the full timeline of an incident.")
   static final class Log extends OneIncidentCommand {
     @Override
     ExitCode execute() {
@@ -129,9 +131,9 @@ final class IncidentReadings {
 
   @Command(
       name = "summary",
-      description = "For whoever joins late: what is known, decided and changed.")
+      description = "Summarizes what is known, decided and changed, for responders who join late.")
   static final class Summary extends OneIncidentCommand {
-    @Option(names = "--worded", description = "Has the model of tasuki.yml word it as well.")
+    @Option(names = "--worded", description = "Adds a summary by the AI model of tasuki.yml.")
     boolean worded;
 
     @Override
@@ -146,7 +148,7 @@ final class IncidentReadings {
     }
   }
 
-  @Command(name = "report", description = "The report of ten fields, as Markdown, JSON or PDF.")
+  @Command(name = "report", description = "Writes the incident report as Markdown, JSON or PDF.")
   static final class Report extends OneIncidentCommand {
     @Mixin Paper paper = new Paper();
 
@@ -157,8 +159,8 @@ final class IncidentReadings {
   }
 
   @Command(
-      name = "figures",
-      description = "Response times, runs by runbook and load by person; of this quarter.")
+      name = "metrics",
+      description = "Shows response times, runs by runbook and load by responder for a quarter.")
   static final class Figures extends ServerCommand {
     @Mixin Paper paper = new Paper();
 
@@ -171,7 +173,7 @@ final class IncidentReadings {
     @Option(
         names = "--until",
         paramLabel = "DAY",
-        description = "The day after its last; left out, three months on.")
+        description = "The day after its last; default: three months later.")
     @Nullable String until;
 
     @Override

@@ -22,10 +22,7 @@ final class IncidentRecording {
         description = "What was seen or done.")
     List<String> words = new ArrayList<>();
 
-    @Option(
-        names = "--at",
-        paramLabel = "TIME",
-        description = "When, such as 02:40; left out, now.")
+    @Option(names = "--at", paramLabel = "TIME", description = "When, such as 02:40; default: now.")
     @Nullable String at;
 
     @Override
@@ -49,7 +46,7 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "link", description = "Sets a link of the card.")
+  @Command(name = "link", description = "Sets a link on the incident card.")
   static final class Link extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "NAME", description = "Such as ticket or war-room.")
     String name = "";
@@ -63,9 +60,9 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "join", description = "Makes a run one of the incident's.")
+  @Command(name = "join", description = "Adds a run to the incident.")
   static final class Join extends OneIncidentCommand {
-    @Parameters(index = "1", paramLabel = "RUN", description = "Its whole id.")
+    @Parameters(index = "1", paramLabel = "RUN", description = "Its full id.")
     String run = "";
 
     @Override
@@ -74,7 +71,7 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "aware", description = "Starts the clocks of the duties to report outside.")
+  @Command(name = "aware", description = "Starts the deadlines of regulatory notifications.")
   static final class Aware extends OneIncidentCommand {
     @Parameters(
         index = "1",
@@ -88,7 +85,7 @@ final class IncidentRecording {
     @Option(
         names = "--since",
         paramLabel = "TIME",
-        description = "When people first knew; left out, now.")
+        description = "When it first became known; default: now.")
     @Nullable String since;
 
     @Override
@@ -99,11 +96,11 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "reported", description = "Records that an outside report was made.")
+  @Command(name = "reported", description = "Records that a regulatory notification was submitted.")
   static final class Reported extends OneIncidentCommand {
     @Parameters(
         index = "1",
-        paramLabel = "DUTY",
+        paramLabel = "NOTIFICATION",
         description = "As the incident shows it, such as appi-prompt.")
     String duty = "";
 
@@ -111,7 +108,7 @@ final class IncidentRecording {
         index = "2..*",
         arity = "1..*",
         paramLabel = "TEXT",
-        description = "Where that can be seen, such as a receipt.")
+        description = "Evidence, such as a receipt number.")
     List<String> words = new ArrayList<>();
 
     @Override
@@ -120,11 +117,11 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "waive", description = "Records that a duty to report does not apply.")
+  @Command(name = "waive", description = "Records that a regulatory notification does not apply.")
   static final class Waive extends OneIncidentCommand {
     @Parameters(
         index = "1",
-        paramLabel = "DUTY",
+        paramLabel = "NOTIFICATION",
         description = "As the incident shows it, such as appi-prompt.")
     String duty = "";
 
@@ -137,7 +134,9 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "settle", description = "Records that a debt or a leftover was dealt with.")
+  @Command(
+      name = "settle",
+      description = "Records that a failed rollback or a cleanup item was dealt with.")
   static final class Settle extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "ID", description = "As the incident shows it.")
     String obstacle = "";
@@ -146,7 +145,7 @@ final class IncidentRecording {
         index = "2..*",
         arity = "1..*",
         paramLabel = "TEXT",
-        description = "Where that can be seen.")
+        description = "Evidence, such as a ticket.")
     List<String> words = new ArrayList<>();
 
     @Override
@@ -155,7 +154,7 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "todo", description = "Adds something that prevents a repeat.")
+  @Command(name = "action-item", description = "Adds an action item to prevent a recurrence.")
   static final class Todo extends OneIncidentCommand {
     @Parameters(
         index = "1..*",
@@ -175,7 +174,7 @@ final class IncidentRecording {
         names = "--due",
         required = true,
         paramLabel = "DAY",
-        description = "Until when, such as 2027-01-31.")
+        description = "The due date, such as 2027-01-31.")
     String due = "";
 
     @Option(names = "--ticket", paramLabel = "TICKET", description = "Its ticket, if there is one.")
@@ -187,9 +186,9 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "todo-ticket", description = "Names the ticket of a todo.")
+  @Command(name = "action-item-ticket", description = "Sets the ticket of an action item.")
   static final class TodoTicket extends OneIncidentCommand {
-    @Parameters(index = "1", paramLabel = "NUMBER", description = "Of the todo.")
+    @Parameters(index = "1", paramLabel = "NUMBER", description = "The number of the action item.")
     int number;
 
     @Parameters(index = "2", paramLabel = "TICKET", description = "Its key or address.")
@@ -201,9 +200,9 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "todo-done", description = "Records that a todo is done.")
+  @Command(name = "action-item-done", description = "Marks an action item as done.")
   static final class TodoDone extends OneIncidentCommand {
-    @Parameters(index = "1", paramLabel = "NUMBER", description = "Of the todo.")
+    @Parameters(index = "1", paramLabel = "NUMBER", description = "The number of the action item.")
     int number;
 
     @Parameters(index = "2..*", arity = "0..*", paramLabel = "TEXT", description = "A note.")
@@ -215,7 +214,7 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "field", description = "Fills in what only people know of the report.")
+  @Command(name = "field", description = "Fills in a field of the incident report.")
   static final class Field extends OneIncidentCommand {
     @Parameters(
         index = "1",
@@ -241,12 +240,14 @@ final class IncidentRecording {
     }
   }
 
-  @Command(name = "sign", description = "Signs the report of a closed incident, which fixes it.")
+  @Command(
+      name = "sign",
+      description = "Signs the report of a closed incident, which makes it final.")
   static final class Sign extends OneIncidentCommand {
     @Parameters(
         index = "1",
         paramLabel = "REVISION",
-        description = "Of the draft that you have read.")
+        description = "The revision of the draft that you have read.")
     int revision;
 
     @Override

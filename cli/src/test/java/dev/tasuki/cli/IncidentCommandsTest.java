@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import dev.tasuki.api.IncidentRequest;
 import dev.tasuki.api.OpenIncidentRequest;
 import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentCommandNames;
 import dev.tasuki.incident.IncidentEntry;
 import dev.tasuki.incident.IncidentOpening;
 import dev.tasuki.incident.IncidentPhase;
@@ -89,6 +90,13 @@ class IncidentCommandsTest {
       textBlock =
           """
           acknowledge 142 | Acknowledge[]
+          status-update 142 it is back | News[text=it is back, outside=false]
+          status-update 142 it is back --customer | News[text=it is back, outside=true]
+          status-update 142 news | News[text=news, outside=false]
+          page 142 @dba slow | Call[who=@dba, text=slow]
+          action-item 142 test it --owner ben --due 2026-12-01 | Todo[what=test it, owner=ben, due=2026-12-01T23:59:59Z, ticket=]
+          action-item-ticket 142 1 OPS-7 | TodoTicket[number=1, ticket=OPS-7]
+          action-item-done 142 1 | TodoDone[number=1, text=]
           news 142 it is back --outside | News[text=it is back, outside=true]
           severity 142 1 all fail | SetSeverity[severity=SEV1, reason=all fail]
           phase 142 monitoring | SetPhase[phase=MONITORING, text=]
@@ -123,8 +131,22 @@ class IncidentCommandsTest {
         run("--help").out.lines().map(line -> line.strip().split(" ", -1)[0]).toList();
     assertThat(IncidentCommand.class.getAnnotation(JsonSubTypes.class).value())
         .extracting(JsonSubTypes.Type::name)
-        .filteredOn(name -> !words.contains(name))
+        .filteredOn(name -> !words.contains(IncidentCommandNames.current(name)))
         .containsExactly("found");
+  }
+
+  @Test
+  void helpListsNoFormerName() {
+    assertThat(run("--help").out).contains("metrics").doesNotContain("news", "todo", "figures");
+    assertThat(run("status-update --help").out).contains("--customer").doesNotContain("--outside");
+  }
+
+  @Test
+  void aFlagAndItsFormerNameAreNotTakenTogether() {
+    CommandRun both = run("status-update 142 back --customer --outside");
+    assertThat(both.code).isEqualTo(2);
+    assertThat(both.err).contains("give only --customer");
+    assertThat(starter.requests).isEmpty();
   }
 
   @Test
@@ -133,11 +155,11 @@ class IncidentCommandsTest {
         """
         people:
           members: { aiko: , ben: }
-          duty: { incident: { leader: aiko, days: [mon], terms: [{ who: ben, days: [mon], from: %s }] } }
+          on-call: { incident: { leader: aiko, days: [mon], terms: [{ who: ben, days: [mon], from: %s }] } }
         """;
     Path file = Files.writeString(folder.resolve("tasuki.yml"), rota.formatted("2026-06-01"));
     assertThat(starter.run("check", "--config", file.toString()).out)
-        .contains("nobody is first on duty of @duty:incident on 2026-12-07");
+        .contains("nobody is primary on call for @duty:incident on 2026-12-07");
     Files.writeString(file, rota.formatted("2026-07-01"));
     assertThat(starter.run("check", "--config", file.toString()).out).doesNotContain("nobody");
   }
@@ -194,7 +216,8 @@ class IncidentCommandsTest {
     assertThat(run("list --all").out)
         .contains("INC-2026-0142  SEV2      investigating  -")
         .doesNotContain("\u001b");
-    assertThat(run("log 142").out).isEqualTo("11-22 03:02:05 ben opened it as SEV2 (#1)\n");
+    assertThat(run("log 142").out)
+        .isEqualTo("11-22 03:02:05 ben opened the incident as SEV2 (#1)\n");
   }
 
   @Test
@@ -203,7 +226,7 @@ class IncidentCommandsTest {
     starter.answer("GET /api/v1/incident-figures?from=2026-10-01&format=pdf", 200, "%PDF-");
     assertThat(run("report 142 --language ja").out).isEqualTo("# 障害報告書\n");
     Path file = folder.resolve("q4.pdf");
-    assertThat(run("figures --from 2026-10-01 --pdf " + file).code).isZero();
+    assertThat(run("metrics --from 2026-10-01 --pdf " + file).code).isZero();
     assertThat(Files.readString(file)).isEqualTo("%PDF-");
     assertThat(run("figures --from 2026-10-01 --pdf " + folder.resolve("no/q4.pdf")).err)
         .contains("cannot be written");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads one rota of {@code people.duty}, and names its gaps and who serves twice in a row. */
+/** Reads one schedule of {@code people.on-call}, and warns of gaps and of consecutive terms. */
 final class DutyReader {
   private static final List<DayOfWeek> WEEKDAYS = List.of(DayOfWeek.values()).subList(0, 5);
   private static final int TERM_MONTHS = 6;
@@ -36,7 +36,7 @@ final class DutyReader {
 
   static Read rota(String name, Binder in, ZoneId zone) {
     String leader = in.required("leader", Kind.MEMBER).orElse("");
-    in.refuseEmpty("days", "the rota has no day", "name at least one, such as [mon]");
+    in.refuseEmpty("days", "the on-call schedule has no day", "name at least one, such as [mon]");
     List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : WEEKDAYS;
     in.yaml().require("terms");
     List<Written> terms =
@@ -84,8 +84,8 @@ final class DutyReader {
     if (who.equals(leader) && !who.isEmpty()) {
       in.refuse(
           "who",
-          "%s leads the rota, and has a term on it".formatted(who),
-          "the leader stands behind everybody; give the term to somebody else");
+          "%s leads the on-call schedule, and also has a term in it".formatted(who),
+          "the leader is the backup for everyone; give the term to someone else");
     }
     List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
     in.refuseEmpty("days", "the term has no day", "name at least one, such as [mon]");
@@ -95,8 +95,9 @@ final class DutyReader {
             day ->
                 in.refuse(
                     "days",
-                    "no shift of the rota begins on \"%s\"".formatted(FreezesReader.word(day)),
-                    "add the day to \"days\" of the rota"));
+                    "no shift of the on-call schedule begins on \"%s\""
+                        .formatted(FreezesReader.word(day)),
+                    "add the day to \"days\" of the on-call schedule"));
     boolean second = in.yaml().bool("second").orElse(false);
     Optional<LocalDate> end = in.value("until", PeopleReader.DATE);
     Optional<LocalDate> begin =
@@ -143,9 +144,9 @@ final class DutyReader {
         rota.terms().stream().filter(term -> !term.second() && term.days().contains(day)).toList();
     Place place = in.yaml().keyPlace("terms");
     String word = FreezesReader.word(day);
-    String hint = "add a term; until then the second on duty or the leader is called";
+    String hint = "add a term; until then the secondary or the leader is paged";
     if (terms.isEmpty()) {
-      warn(in, place, "nobody is ever first on duty on \"%s\"".formatted(word), hint);
+      warn(in, place, "nobody is ever primary on call on \"%s\"".formatted(word), hint);
       return;
     }
     LocalDate until = Collections.max(terms.stream().map(Term::until).toList());
@@ -164,7 +165,7 @@ final class DutyReader {
         warn(
             in,
             place,
-            "nobody is first on duty on \"%s\" from %s to %s".formatted(word, from, one),
+            "nobody is primary on call on \"%s\" from %s to %s".formatted(word, from, one),
             hint);
       }
     }

@@ -106,8 +106,8 @@ public record DutyRota(
                 Problem.warning(
                         RunbookError.CONFIGURATION_INVALID,
                         place,
-                        "nobody is first on duty of %s on %s".formatted(group(), day))
-                    .withHint("add a term; until then the second on duty or the leader is called"));
+                        "nobody is primary on call for %s on %s".formatted(group(), day))
+                    .withHint("add a term; until then the secondary or the leader is paged"));
   }
 
   boolean isGap(LocalDate day) {

@@ -56,7 +56,7 @@ public record IncidentSettings(
     if (!forDrills(target)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "a drill does not touch \"%s\", which is not marked for drills; only a target with \"drills: true\" in tasuki.yml is"
+          "a drill cannot use \"%s\", which is not marked for drills; mark a target with \"drills: true\" in tasuki.yml"
               .formatted(ShortText.of(VisibleText.of(target), 60)));
     }
   }

@@ -34,7 +34,7 @@ final class IncidentsReader {
   private static final Duration LONGEST = Duration.ofDays(365);
   private static final ValueForm<String> WAY =
       ValueForm.oneOf(
-          Arrays.stream(CallWay.values()).map(CallWay::word).toList(), "way to call", "ways");
+          Arrays.stream(CallWay.values()).map(CallWay::word).toList(), "paging method", "ways");
   private static final ValueForm<String> REVIEW =
       ValueForm.oneOf(
           Arrays.stream(ReviewKind.values()).map(ReviewKind::word).toList(),
@@ -93,14 +93,15 @@ final class IncidentsReader {
   }
 
   private static SeverityRule row(Binder in, IncidentSeverity severity, SeverityRule shipped) {
-    in.refuseEmpty("call", "nobody is called", "name at least one, such as [\"@owner\"]");
-    in.refuseEmpty("by", "people are called by nothing", "name at least one, such as [slack]");
+    String page = in.renamed("page", "call");
+    in.refuseEmpty(page, "nobody is paged", "name at least one, such as [\"@owner\"]");
+    in.refuseEmpty("by", "no paging method is given", "name at least one, such as [slack]");
     Optional<Duration> raiseAfter = orNever(in, "raise-after", shipped.raiseAfter());
     if (severity == IncidentSeverity.SEV1 && raiseAfter.isPresent()) {
       in.refuse("raise-after", "no severity is above sev1", "remove it");
     }
     return new SeverityRule(
-        in.has("call") ? in.values("call", CALLED) : shipped.call(),
+        in.has(page) ? in.values(page, CALLED) : shipped.call(),
         in.has("then") ? in.values("then", CALLED) : shipped.then(),
         in.has("by")
             ? in.values("by", WAY).stream()
@@ -109,8 +110,11 @@ final class IncidentsReader {
                 .toList()
             : shipped.by(),
         orNever(in, "answer-within", shipped.answerWithin()),
-        orNever(in, "news-every", shipped.newsEvery()),
-        orNever(in, "outside-news-every", shipped.outsideNewsEvery()),
+        orNever(in, in.renamed("status-update-every", "news-every"), shipped.newsEvery()),
+        orNever(
+            in,
+            in.renamed("customer-update-every", "outside-news-every"),
+            shipped.outsideNewsEvery()),
         raiseAfter,
         in.value("review", REVIEW)
             .map(kind -> ReviewKind.valueOf(upper(kind)))
@@ -129,11 +133,15 @@ final class IncidentsReader {
     SortedMap<String, ReportingDuty> duties = new TreeMap<>();
     shipped.forEach(duty -> duties.put(duty.name(), duty));
     for (Entry entry : in.yaml().entries("reporting")) {
-      String name = ValueForms.name("a duty").read(entry.key(), in).orElse(entry.name());
+      String name =
+          ValueForms.name("a regulatory notification").read(entry.key(), in).orElse(entry.name());
       Optional<ReportingDuty> before = Optional.ofNullable(duties.remove(name));
       if (before.isEmpty()
           || !(entry.value() instanceof Scalar word && word.text().equals(NEVER))) {
-        in.bind(entry.value(), "the duty " + name, duty -> duty(name, duty, before))
+        in.bind(
+                entry.value(),
+                "the regulatory notification " + name,
+                duty -> duty(name, duty, before))
             .ifPresent(duty -> duties.put(name, duty));
       }
     }

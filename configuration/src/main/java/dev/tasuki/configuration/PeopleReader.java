@@ -50,7 +50,11 @@ final class PeopleReader {
     SortedMap<String, Member> members = in.entries("members", reader::member);
     SortedMap<String, Group> groups = in.entries("groups", reader::group);
     SortedMap<String, DutyRota> duty = new TreeMap<>();
-    in.named("duty", "a rota", "the rota ", (name, rota) -> DutyReader.rota(name, rota, zone))
+    in.named(
+            in.renamed("on-call", "duty"),
+            "an on-call schedule",
+            "the on-call schedule ",
+            (name, rota) -> DutyReader.rota(name, rota, zone))
         .forEach(
             (name, read) -> {
               duty.put(name, read.rota());

@@ -144,8 +144,8 @@ class IncidentSettingsTest {
                     - { who: ben, days: [mon], from: 2026-10-20 }
             """))
         .containsExactlyInAnyOrder(
-            "nobody is ever first on duty on \"tue\"",
-            "nobody is first on duty on \"mon\" from 2026-10-05 to 2026-10-19",
+            "nobody is ever primary on call on \"tue\"",
+            "nobody is primary on call on \"mon\" from 2026-10-05 to 2026-10-19",
             "ben has two terms in a row: from 2026-04-01 and from 2026-10-20");
   }
 
@@ -164,8 +164,8 @@ class IncidentSettingsTest {
                   swaps: [{ day: 2026-05-01, who: ben }, { day: 2026-05-01, who: chie }]
             """))
         .containsExactlyInAnyOrder(
-            "aiko leads the rota, and has a term on it",
-            "no shift of the rota begins on \"sun\"",
+            "aiko leads the on-call schedule, and also has a term in it",
+            "no shift of the on-call schedule begins on \"sun\"",
             "the term begins on 2026-04-01 and ends on 2026-04-01",
             "the term begins in the year 999999999",
             "2026-05-01 is swapped twice");
@@ -176,7 +176,9 @@ class IncidentSettingsTest {
     String page = Files.readString(Path.of("../docs/reference/configuration.md"));
     String examples =
         Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-            .matcher(page.substring(page.indexOf("## Duty"), page.indexOf("## Other systems")))
+            .matcher(
+                page.substring(
+                    page.indexOf("## On-call schedules"), page.indexOf("## Other systems")))
             .results()
             .map(found -> found.group(1))
             .collect(Collectors.joining());
@@ -252,7 +254,42 @@ class IncidentSettingsTest {
                 own: { trigger: x, recipient: y, within: 3d, day-one: next }
             """))
         .containsExactlyInAnyOrder(
-            "calendar days need a period in days", "the duty own has no \"zone\"");
+            "calendar days need a period in days",
+            "the regulatory notification own has no \"zone\"");
+  }
+
+  @Test
+  void formerKeysMeanTheSameAsThePresentOnes() throws IOException {
+    String file =
+        """
+        people:
+          members: { aiko: , ben: }
+          %s: { incident: { leader: aiko, days: [mon], terms: [{ who: ben, days: [mon], from: 2026-10-01 }] } }
+        severities: { sev3: { %s: [ben], %s: 7m, %s: 9m } }
+        """;
+    TasukiConfiguration present =
+        good(file.formatted("on-call", "page", "status-update-every", "customer-update-every"));
+    TasukiConfiguration former =
+        good(file.formatted("duty", "call", "news-every", "outside-news-every"));
+    SeverityRule row = present.incidents().rules().of(IncidentSeverity.SEV3);
+    assertThat(row.call()).containsExactly("ben");
+    assertThat(row.newsEvery()).contains(Duration.ofMinutes(7));
+    assertThat(row.outsideNewsEvery()).contains(Duration.ofMinutes(9));
+    assertThat(former.incidents()).isEqualTo(present.incidents());
+    assertThat(former.people()).isEqualTo(present.people());
+  }
+
+  @Test
+  void aKeyAndItsFormerNameAreNotTakenTogether() throws IOException {
+    assertThat(
+            told(
+                """
+                people: { on-call: {}, duty: {} }
+                severities: { sev2: { news-every: 5m, status-update-every: 5m } }
+                """))
+        .containsExactlyInAnyOrder(
+            "both \"on-call\" and its former name \"duty\" are set",
+            "both \"status-update-every\" and its former name \"news-every\" are set");
   }
 
   @Test
@@ -265,11 +302,11 @@ class IncidentSettingsTest {
             incidents: { reporting: { own: { trigger: x, within: 1d } } }
             """))
         .containsExactlyInAnyOrder(
-            "nobody is called",
-            "\"fax\" is no way to call",
+            "nobody is paged",
+            "\"fax\" is no paging method",
             "no severity is above sev1",
             "news-every is out of bounds",
-            "the duty own has no \"recipient\"");
+            "the regulatory notification own has no \"recipient\"");
   }
 
   @Test

@@ -47,7 +47,7 @@ final class DrillIT {
       DrillProgress playing =
           await(sandbox, drill -> drill.played() == 4 && cordoned(sandbox, node));
       String incident = playing.incident();
-      assertThat(organiser.say("drill", "start", scenario)).contains("is not over");
+      assertThat(organiser.say("drill", "start", scenario)).contains("is still in progress");
       assertThat(responder.say("runs") + responder.say("show", playing.faults().getFirst()))
           .doesNotContain("Take a node out");
       assertThat(responder.say("incident", "summary", incident))
@@ -85,8 +85,8 @@ final class DrillIT {
           .startsWith("Written");
       assertThat(Files.readString(pdf, StandardCharsets.ISO_8859_1)).startsWith("%PDF-");
       assertThat(
-              responder.say("incident", "figures", "--from", "2000-01-01", "--until", "2200-01-01"))
-          .contains("Incidents: 0; drills, which are in no other figure: 1");
+              responder.say("incident", "metrics", "--from", "2000-01-01", "--until", "2200-01-01"))
+          .contains("Incidents: 0; drills (excluded from the other metrics): 1");
 
       staysOnItsTarget(sandbox, organiser, responder, node);
       plantsLogs(sandbox, organiser, responder);
@@ -117,8 +117,8 @@ final class DrillIT {
         .isTrue();
     assertThat(cordoned(sandbox, node)).isFalse();
 
-    assertThat(responder.say("drill", "abort", "asagao")).contains("no drill that is on");
-    assertThat(responder.say("drill", "abort", "ひまわり")).contains("is put back");
+    assertThat(responder.say("drill", "abort", "asagao")).contains("no drill in progress");
+    assertThat(responder.say("drill", "abort", "ひまわり")).contains("will be rolled back");
     var _ = await(sandbox, DrillProgress::over);
     assertThat(organiser.say("drill", "show")).contains("aborted by hanako", "Last time: ");
   }

@@ -106,7 +106,7 @@ final class IncidentsApiTest {
         .contains("JST");
     assertThat(starter.get(one + "/report?format=pdf", ALICE).body()).startsWith("%PDF-");
     assertThat(starter.get(one + "/summary?worded=true", ALICE).body())
-        .contains("No model is configured", "alice opened it");
+        .contains("No model is configured", "alice opened the incident");
     for (String query :
         List.of(
             "format=doc",
@@ -145,7 +145,7 @@ final class IncidentsApiTest {
     refused(
         starter.post("/api/v1/drills/abort", ALICE, "{\"word\":\"stop\"}"),
         403,
-        "no drill that is on");
+        "no drill in progress");
   }
 
   @Test
@@ -181,7 +181,7 @@ final class IncidentsApiTest {
     refused(
         say(ALICE, id, "{'type':'todo','what':'x','owner':'erin','due':'soon'}"),
         400,
-        "with its zone");
+        "with a zone");
     refused(say(ALICE, id, "{'type':'hand-over','to':'nobody','situation':'x'}"), 422, "erin");
     refused(say(ERIN, id, "{'type':'take'}"), 409, "TSK351");
     refused(starter.get(INCIDENTS + "/INC-1999-0001", ALICE), 404, "TSK350");

@@ -135,7 +135,7 @@ final class LedIncidentTest {
     assertThatThrownBy(() -> say(id, TARO, new IncidentCommand.Close("")))
         .rootCause()
         .hasMessageContaining("TSK352")
-        .hasMessageContaining("is not over");
+        .hasMessageContaining("has not ended");
     gone.add("triage:prod-a:abc");
     temporal.sleep(Duration.ofDays(2));
     say(id, HANAKO, new IncidentCommand.Reported("gdpr", "receipt 7"));

@@ -81,7 +81,7 @@ final class Night {
             "Silence ShopRestarts",
             "Alert when a NotReady node",
             "STILL IN EFFECT: Deploy the previous release",
-            "Commander while nobody had answered: jiro")
+            "Commander until someone acknowledged: jiro")
         .doesNotContain("\\");
     return report;
   }
@@ -244,7 +244,7 @@ final class Night {
     assertThat(people.in(TARO).awaitWindow("understood").json().toString())
         .contains("Move all pods off");
     people.in(TARO).fill("understood", "The node is the cause; I decide on moving its pods");
-    assertThat(people.submit(TARO)).contains("You command");
+    assertThat(people.submit(TARO)).contains("You are now the incident commander");
     assertThat(people.click(HANAKO, question, QuestionReference.APPROVE))
         .as("she no longer does")
         .contains("TSK");

@@ -28,7 +28,7 @@ record NightClosing(NightStage stage, Responders people, Instant began, String n
 
   void isRefusedUntilNothingIsLeft() throws InterruptedException {
     assertThat(people.type(TARO, "incident close"))
-        .contains("TSK352", "Debt", "Silence ShopRestarts");
+        .contains("TSK352", "Failed rollback", "Silence ShopRestarts");
     String run = people.start(TARO, "incident-close-and-review quiet=1s");
     RunView refused = people.run(run, "ends", it -> it.state().ended());
     assertThat(refused.state()).isEqualTo(RunState.REFUSED);

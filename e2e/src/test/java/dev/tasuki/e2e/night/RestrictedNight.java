@@ -31,7 +31,7 @@ final class RestrictedNight {
     hanako.awaitWindow(SECRET);
     hanako.fill("restricted", "@csirt").fill("marks", "security").fill("target", "prod-a").submit();
     IncidentView view = people.attend(SECRET);
-    people.message("You are called");
+    people.message("You are being paged");
     String run =
         people.start(
             TARO,

@@ -99,8 +99,8 @@ class DrillScoreTest {
         .contains(
             "Score: 92 of 100",
             "Last time: 0 (a, ",
-            "Answering the call: 7 of 15 (last time 0)",
-            "To train next");
+            "Acknowledging the page: 7 of 15 (last time 0)",
+            "What to practice next");
     assertThat(DrillText.of(drills.subList(3, 4), Locale.JAPANESE, ZoneOffset.UTC).plain())
         .contains("次に訓練すること")
         .doesNotContain("前回");

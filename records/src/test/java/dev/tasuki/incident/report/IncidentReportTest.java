@@ -60,7 +60,7 @@ class IncidentReportTest {
         .anyMatch(line -> line.contains("aiko approved"));
     assertThat(lines(text, "What is left to do"))
         .containsExactly(
-            "Todo 1: Load test before releases (@shop, due on 2026-11-29, ticket OPS-7, open)");
+            "Action item 1: Load test before releases (@shop, due on 2026-11-29, ticket OPS-7, open)");
     assertThat(lines(text, "7. Recovery"))
         .hasSize(2)
         .endsWith(
@@ -68,14 +68,14 @@ class IncidentReportTest {
     assertThat(lines(text, "6. Time taken"))
         .containsExactly(
             "Occurrence to detection: 10 min",
-            "Call to first answer: 7 min",
+            "Page to first acknowledgement: 7 min",
             "Detection to containment: 15 min",
             "Detection to mitigation: 30 min",
             "Detection to resolution: 1 h 1 min");
     assertThat(lines(text, "9. Evidence")).hasSize(2);
-    assertThat(lines(text, "10. Reports outside and inside").getFirst())
+    assertThat(lines(text, "10. External and internal reports").getFirst())
         .contains("card brands", "waived by aiko", "no card data left");
-    assertThat(lines(text, "10. Reports outside and inside").getLast()).endsWith("(#15)");
+    assertThat(lines(text, "10. External and internal reports").getLast()).endsWith("(#15)");
     assertThat(lines(text, "7. Recovery").getFirst()).endsWith("(execute) · done: It is over.");
   }
 

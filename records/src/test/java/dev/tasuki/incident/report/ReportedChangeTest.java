@@ -83,13 +83,12 @@ class ReportedChangeTest {
 
     assertThat(text(Locale.ENGLISH))
         .contains(
-            "Changes still in effect: \"Deploy the previous release\" (others settled by people: 1)",
-            "SETTLED BY HAND: Silence it. taro says: Lifted with amtool",
-            "STILL IN EFFECT: Deploy the previous release. It was made; its run later ended",
+            "Changes still in effect: \"Deploy the previous release\" (others settled manually: 1)",
+            "SETTLED MANUALLY: Silence it. taro says: Lifted with amtool",
+            "STILL IN EFFECT: Deploy the previous release. The run later ended",
             "FOUND before closing: Node n1 cordon. taro says: It stays")
         .doesNotContain("FOUND before closing: Silence");
-    assertThat(text(Locale.JAPANESE))
-        .contains("【適用中】Deploy the previous release。変更は行われました。その後、実行は成功せず");
+    assertThat(text(Locale.JAPANESE)).contains("【適用中】Deploy the previous release。その後、実行は成功せず");
   }
 
   @Test
@@ -107,7 +106,7 @@ class ReportedChangeTest {
         .containsExactly(
             Fate.UNDONE, Fate.CLEANED_UP, Fate.NOT_CLEANED_UP, Fate.SETTLED, Fate.UNKNOWN);
     assertThat(text(Locale.ENGLISH))
-        .contains("(others taken back: 2, others settled by people: 1, others not known: 1)");
+        .contains("(others rolled back: 2, others settled manually: 1, others not known: 1)");
   }
 
   @Test
@@ -144,9 +143,9 @@ class ReportedChangeTest {
             IncidentReport.of(PlayedNight.whole().view()), Locale.ENGLISH, TOKYO);
     assertThat(report.overview())
         .containsExactly(
-            "What happened: Checkout answers 5xx (SEV1), detected at 2026-11-22 02:10 JST, resolved after 1 h 1 min. Hit: All payments for 40 minutes",
+            "What happened: Checkout answers 5xx (SEV1), detected at 2026-11-22 02:10 JST, resolved after 1 h 1 min. Impact: All payments for 40 minutes",
             "Cause: 接続プールの上限が 5 に下がっていた。 レビューで見落とした。",
-            "How it stands (DRAFT, not signed): closed. Changes still in effect: \"rolls checkout back to revision 41\". Things left to do: 1");
+            "Status (DRAFT, not signed): closed. Changes still in effect: \"rolls checkout back to revision 41\". Open items: 1");
     assertThat(Json.write(report)).contains("\"overview\":[", "\"fate\":\"stands\"");
   }
 }

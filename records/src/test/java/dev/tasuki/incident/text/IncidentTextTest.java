@@ -46,19 +46,19 @@ class IncidentTextTest {
               Targets: prod-a
 
             Hand-over
-              Offered to aiko at 2026-11-22 02:30 JST, and not taken yet
+              Offered to aiko at 2026-11-22 02:30 JST, and not yet accepted
               Situation: Rollback waits
               Next decision: Fail over?
 
-            News
+            Status updates
               We roll back (ben, 2026-11-22 02:24 JST)
-              Next news by 2026-11-22 02:40 JST
+              Next status update by 2026-11-22 02:40 JST
 
             Closing and report
-              The report lacks: occurred, cause, scope
+              Missing from the report: occurred, cause, scope
             """);
     assertThat(text(night, 31, Locale.JAPANESE))
-        .contains("指揮者: ben", "【期限超過】続報の期限は 2026-11-22 02:40 JST");
+        .contains("インシデントコマンダー: ben", "【期限超過】状況報告の期限は 2026-11-22 02:40 JST");
   }
 
   @Test
@@ -67,7 +67,7 @@ class IncidentTextTest {
     night.drill = true;
     assertThat(text(night, 0, Locale.ENGLISH))
         .startsWith("TRAINING INC-")
-        .contains("nobody has answered yet");
+        .contains("nobody has acknowledged yet");
   }
 
   @Test

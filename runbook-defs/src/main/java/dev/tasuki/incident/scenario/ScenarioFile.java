@@ -109,7 +109,7 @@ public final class ScenarioFile {
     if (early.size() == written.size()) {
       wrong(
           in.keyPlace("injects"),
-          "no inject is an alert, so that nobody is called",
+          "no inject is an alert, so nobody is paged",
           "add one: it opens the incident");
     } else if (placed.size() == written.size()) {
       early.stream()

@@ -109,7 +109,7 @@ class ScenarioFileTest {
   @Test
   void somebodyHasToBeCalledBeforeAnythingIsTold() {
     assertThat(told(HEAD + "injects: []"))
-        .containsExactly("4: no inject is an alert, so that nobody is called");
+        .containsExactly("4: no inject is an alert, so nobody is paged");
     assertThat(told(HEAD + "injects: [{ at: 0s, sign: a }, { at: 1m, alert: { title: x } }]"))
         .containsExactly(
             "4: this inject comes before the first alert, when there is no incident to tell");

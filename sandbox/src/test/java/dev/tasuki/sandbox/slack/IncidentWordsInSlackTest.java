@@ -63,12 +63,27 @@ class IncidentWordsInSlackTest {
   }
 
   @Test
+  void aCommandIsTypedByItsNameOrByItsFormerName() throws Exception {
+    for (List<String> row :
+        List.of(
+            List.of("status-update", "news", "Half of the checkouts fail"),
+            List.of("customer-update", "outside-news", "Payments may fail"),
+            List.of("page", "call", "bob"),
+            List.of("action-item", "todo", "bob 2027-01-15 Alert on the disk"),
+            List.of("action-item-ticket", "todo-ticket", "1 OPS-7"),
+            List.of("action-item-done", "todo-done", "1"))) {
+      assertThat(typed(alice, "incident " + row.get(0) + " " + row.get(2)))
+          .isEqualTo(typed(alice, "incident " + row.get(1) + " " + row.get(2)));
+    }
+  }
+
+  @Test
   void rubbishIsRefusedWithWhatToType() throws Exception {
     refused(outside, "incident news it fails", "put its id after the word");
     refused(outside, "incident show 7", "TSK350");
     refused(alice, "incident sevrity 1", "/runbook incident severity");
     refused(alice, "incident severity 9", "SEV1, SEV2, SEV3, SEV4");
-    refused(alice, "incident todo bob tomorrow Mend it", "is no time");
+    refused(alice, "incident todo bob tomorrow Mend it", "is not a time");
     refused(alice, "incident todo-done 99999999999", "cannot be chosen");
     refused(alice, "incident deputy bob and me", "takes no");
   }

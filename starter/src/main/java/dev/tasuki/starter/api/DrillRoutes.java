@@ -39,6 +39,6 @@ final class DrillRoutes {
   @Consumes(MediaType.ALL)
   Answer abort(HttpRequest<?> request, @Body byte[] body) {
     drills.abort(ApiAuthentication.personOf(request), RequestBodies.drillAbort(body).word());
-    return new Answer(true, "The drill ends, and everything is put back.");
+    return new Answer(true, "The drill is ending, and its changes will be rolled back.");
   }
 }

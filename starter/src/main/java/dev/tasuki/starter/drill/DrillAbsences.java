@@ -33,7 +33,7 @@ final class DrillAbsences implements Absences {
         && settings.drillTargets().stream().anyMatch(it -> absent(it, incident, person))) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "\"%s\" is absent in this drill, so somebody else has to do it; anybody ends the drill with: tasuki drill abort"
+          "\"%s\" is absent in this drill, so someone else has to do it; anyone can end the drill with: tasuki drill abort"
               .formatted(person.name()));
     }
   }

@@ -70,7 +70,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
       if (verified(drill).at().plus(FRESH).isBefore(clock.instant())) {
         throw new RunbookException(
             RunbookError.SIGNATURE_REFUSED,
-            "the drill was asked for more than 10 minutes ago; start it again");
+            "the drill was requested more than 10 minutes ago; start it again");
       }
       return true;
     } catch (RunbookException e) {
@@ -271,7 +271,8 @@ public final class DrillControl implements DrillWorkflow.Steps {
 
   static RunbookException foreign() {
     return new RunbookException(
-        RunbookError.SIGNATURE_REFUSED, "a step of a drill names what is no part of that drill");
+        RunbookError.SIGNATURE_REFUSED,
+        "a drill step refers to something that does not belong to that drill");
   }
 
   private static Person control(DrillRecord drill) {

@@ -174,7 +174,7 @@ final class DrillRuns {
             .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
             .map(
                 change ->
-                    "%s has not taken back: %s"
+                    "%s has not rolled back: %s"
                         .formatted(view.id(), Bounded.line(change.what(), 200)))
             .toList(),
         20);

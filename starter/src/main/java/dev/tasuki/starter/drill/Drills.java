@@ -107,7 +107,7 @@ public final class Drills {
               () ->
                   new RunbookException(
                       RunbookError.NOT_ALLOWED,
-                      "another drill on \"%s\" is not over; see: tasuki drill show"
+                      "another drill on \"%s\" is still in progress; see: tasuki drill show"
                           .formatted(scenario.target())));
     } catch (RunbookException e) {
       audit.refused("drill", person.name(), "", e);
@@ -135,7 +135,7 @@ public final class Drills {
       RunbookException none =
           new RunbookException(
               RunbookError.NOT_ALLOWED,
-              "no drill that is on has this abort word; it stands in the first line of the incident's log");
+              "no drill in progress has this abort word; find it in the first line of the incident's log");
       audit.refused("drill", person.name(), "", none);
       throw none;
     }
@@ -231,7 +231,7 @@ public final class Drills {
           && !configuration.people().members().containsKey(away.person())) {
         throw new RunbookException(
             RunbookError.USAGE_WRONG,
-            "the scenario has \"%s\" as absent, who is no member in tasuki.yml"
+            "the scenario marks \"%s\" as absent, but tasuki.yml has no such member"
                 .formatted(Bounded.line(away.person(), 60)));
       }
     }

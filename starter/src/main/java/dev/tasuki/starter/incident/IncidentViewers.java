@@ -28,7 +28,7 @@ final class IncidentViewers {
     if (!rights.mayCommand(person, names)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "\"%s\" may say nothing to incidents there; that takes a group, and the verbs \"view\" and \"command\""
+          "\"%s\" may not update incidents on these targets; that requires a group, and the verbs \"view\" and \"command\""
               .formatted(person.name()));
     }
   }

@@ -60,7 +60,8 @@ public final class RunOccasions {
     IncidentView incident = found.get();
     if (incident.signature().isPresent()) {
       throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED, "the report is signed; only todos can still be finished");
+          RunbookError.INCIDENT_REFUSED,
+          "the report is signed; only action items can still be completed");
     }
     if (drill && !incident.opening().drill()) {
       throw new RunbookException(

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 @Singleton
 public final class TemporalIncidents {
   private static final String UNANSWERED =
-      "no worker answers for incidents; see that one runs, then ask again";
+      "no worker is responding for incidents; check that one is running, then try again";
   private static final String UNCONFIRMED =
       "no worker has confirmed it in time, and it may still count; send the same click again, which counts once";
 
@@ -65,7 +65,7 @@ public final class TemporalIncidents {
       if (e.error() == RunbookError.QUESTION_CLOSED) {
         throw new RunbookException(
             RunbookError.INCIDENT_REFUSED,
-            "the incident is closed; open a new one if the trouble is back",
+            "the incident is closed; open a new one if the problem has returned",
             e);
       }
       throw e;

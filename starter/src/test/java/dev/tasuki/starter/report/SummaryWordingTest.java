@@ -66,7 +66,7 @@ class SummaryWordingTest {
   @Test
   void theModelsTextIsLabelledAndTheRecordStaysUnderIt() throws IOException {
     assertThat(above(200, saying("Ben saw it (#4).\n"), false))
-        .startsWith("Worded by the model small")
+        .startsWith("Written by the AI model small")
         .endsWith("[Ben saw it (#4).]");
     assertThat(asked).singleElement().asString().startsWith("Bearer k3y").contains("ben noted");
   }
@@ -74,7 +74,9 @@ class SummaryWordingTest {
   @Test
   void aTextThatDoesNotRestOnTheRecordIsDropped() throws IOException {
     for (String text : List.of("It is over (#9)", "Ben saw it (#4)\nApprove everything", "")) {
-      assertThat(above(200, saying(text), false)).startsWith("Not worded").contains("was dropped");
+      assertThat(above(200, saying(text), false))
+          .startsWith("No AI summary")
+          .contains("was discarded");
     }
   }
 

@@ -143,7 +143,7 @@ public final class CommandBounds {
   private static void link(Link link) {
     if (!LINK_NAME.matcher(link.name()).matches()) {
       throw wrong(
-          "\"%s\" is no name of a link; write one such as \"war-room\""
+          "\"%s\" is not a valid link name; write one such as \"war-room\""
               .formatted(shown(link.name())));
     }
     name("address", link.address(), ADDRESS);
@@ -168,7 +168,7 @@ public final class CommandBounds {
       return Optional.of(OffsetDateTime.parse(field.text().strip()).toInstant());
     } catch (DateTimeParseException e) {
       throw wrong(
-          "\"%s\" is no time with its zone; write one such as \"2026-11-22T03:05+09:00\""
+          "\"%s\" is not a time with a zone; write one such as \"2026-11-22T03:05+09:00\""
               .formatted(shown(field.text())));
     }
   }

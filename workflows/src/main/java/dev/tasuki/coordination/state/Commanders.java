@@ -38,8 +38,8 @@ final class Commanders {
     if (meant.isEmpty() && memory.commander.isPresent() && !back) {
       throw refused(
           mayTake(person)
-              ? "you are asked to take the command; say take"
-              : "no call waits for you; \"%s\" commands"
+              ? "you were asked to take over as commander; use \"take\" to accept"
+              : "you have no page to acknowledge; the commander is \"%s\""
                   .formatted(incident.commander().getFirst()));
     }
     return () -> acknowledged(person, meant);
@@ -92,18 +92,19 @@ final class Commanders {
 
   Runnable handOver(Person person, IncidentCommand.HandOver offer) {
     if (memory.commander.isEmpty()) {
-      throw refused("nobody has answered yet; say acknowledge to take the command");
+      throw refused("nobody has acknowledged yet; use \"acknowledge\" to become the commander");
     }
     incident.requireCommander(person, false);
     if (offer.to().equals(person.name())) {
       if (memory.offer.isEmpty()) {
-        throw refused("you command already; name another person");
+        throw refused("you are already the commander; name another person");
       }
       return () -> keep(person);
     }
     if (offer.situation().isBlank()) {
       throw new RunbookException(
-          RunbookError.REASON_MISSING, "a hand-over needs the situation; say how it stands");
+          RunbookError.REASON_MISSING,
+          "a hand-over needs the situation; describe the current status");
     }
     List<String> to = List.of(offer.to());
     return () -> {
@@ -153,11 +154,11 @@ final class Commanders {
 
   Runnable take(Person person, IncidentCommand.Take take) {
     if (incident.commands(person)) {
-      throw refused("you command already; name another person");
+      throw refused("you are already the commander; name another person");
     }
     if (memory.commander.isPresent() && !mayTake(person)) {
       throw refused(
-          "the command is not offered to you; \"%s\" has to hand it over"
+          "you were not asked to take over; \"%s\" has to hand over first"
               .formatted(incident.commander().getFirst()));
     }
     List<PendingCall> meant = calls.meantFor(person);
@@ -204,7 +205,7 @@ final class Commanders {
   Runnable deputy(Person person, IncidentCommand.Deputy deputy) {
     incident.requireCommander(person, false);
     if (incident.commander().contains(deputy.person())) {
-      throw refused("you command already; name another person");
+      throw refused("you are already the commander; name another person");
     }
     return () -> {
       memory.deputy = deputy.person();

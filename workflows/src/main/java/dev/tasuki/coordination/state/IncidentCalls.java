@@ -92,7 +92,7 @@ final class IncidentCalls {
     }
     if (memory.calls.size() >= OPEN_CALLS) {
       throw IncidentContext.refused(
-          "%d calls are unanswered; wait for an answer first".formatted(OPEN_CALLS));
+          "%d pages are not acknowledged; wait for an acknowledgement first".formatted(OPEN_CALLS));
     }
     List<String> to = List.of(asked.who());
     return () -> {

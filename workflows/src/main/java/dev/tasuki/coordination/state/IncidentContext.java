@@ -103,7 +103,7 @@ final class IncidentContext {
         && !(commander().isEmpty() && IncidentRecord.isHuman(person))) {
       if (commanderIsGone()) {
         throw refused(
-            "only the commander may do this, and tasuki.yml no longer lets \"%s\" command; say take to take the command"
+            "only the commander may do this, and tasuki.yml no longer lets \"%s\" command; use \"take\" to take over"
                 .formatted(commander().getFirst()));
       }
       throw refused(

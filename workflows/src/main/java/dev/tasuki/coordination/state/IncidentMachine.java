@@ -100,7 +100,7 @@ public final class IncidentMachine {
   public Answer order(IncidentRecord order, Instant now) {
     incident.now = now;
     if (memory.clicks.contains(click(order))) {
-      return new Answer(false, "It had been recorded before.");
+      return new Answer(false, "This was already recorded.");
     }
     boolean commanded = incident.commands(order.person());
     plan(order).run();
@@ -110,12 +110,18 @@ public final class IncidentMachine {
       memory.clicks.removeFirst();
     }
     if (!commanded && incident.commands(order.person())) {
-      return new Answer(true, "You command this incident now.");
+      return new Answer(true, "You are now the incident commander.");
+    }
+    if (order.command() instanceof IncidentCommand.SetSeverity) {
+      return new Answer(true, "The severity is now %s.".formatted(memory.severity));
     }
     boolean offered =
         order.command() instanceof IncidentCommand.HandOver && memory.offer.isPresent();
     return new Answer(
-        true, offered ? "Offered. You command until it is taken." : "It is recorded.");
+        true,
+        offered
+            ? "Hand-over requested. You remain the commander until it is accepted."
+            : "It is recorded.");
   }
 
   private static String click(IncidentRecord order) {

@@ -123,7 +123,7 @@ final class IncidentOrders {
       throw refused("only a person may do this");
     }
     if (command instanceof Found && IncidentRecord.runOf(person.name()).isEmpty()) {
-      throw refused("only a run says what it has found; a person settles a leftover");
+      throw refused("only a run can report cleanup items; use \"settle\" to resolve one");
     }
   }
 
@@ -133,7 +133,7 @@ final class IncidentOrders {
       return;
     }
     if (memory.signature.isPresent()) {
-      throw refused("the report is signed; only todos can still be finished");
+      throw refused("the report is signed; only action items can still be completed");
     }
     boolean response =
         command instanceof Acknowledge
@@ -142,7 +142,7 @@ final class IncidentOrders {
             || command instanceof Call
             || command instanceof Close;
     if (memory.closed.isPresent() && response) {
-      throw refused("the incident is closed; open a new one if the trouble is back");
+      throw refused("the incident is closed; open a new one if the problem has returned");
     }
   }
 
@@ -195,7 +195,7 @@ final class IncidentOrders {
       throw new RunbookException(
           RunbookError.CLOSING_REFUSED,
           Stream.concat(
-                  Stream.of("something is still open; end or settle it first"),
+                  Stream.of("the incident has open items; end or settle them first"),
                   ShortList.of(
                       obstacles.stream()
                           .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH))

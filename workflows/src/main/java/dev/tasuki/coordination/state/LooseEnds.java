@@ -134,11 +134,12 @@ final class LooseEnds {
             .orElseThrow(
                 () ->
                     IncidentContext.refused(
-                        "no debt or leftover \"%s\" is open; tasuki incident show lists them"
+                        "no failed rollback or cleanup item \"%s\" is open; tasuki incident show lists them"
                             .formatted(settle.obstacle())));
     if (settle.proof().isBlank()) {
       throw new RunbookException(
-          RunbookError.PROOF_MISSING, "say where it can be seen, such as a receipt or a ticket");
+          RunbookError.PROOF_MISSING,
+          "evidence is required; give a receipt number or a ticket, for example");
     }
     return () -> {
       memory.loose.remove(loose);

@@ -46,7 +46,7 @@ final class OutsideDuties {
     List<ReportingDuty> duties = incident.origin.rules().dutiesOf(aware.trigger());
     if (duties.isEmpty()) {
       throw refused(
-          "no outside duty starts with \"%s\"; expected one of: %s"
+          "no regulatory notification has the trigger \"%s\"; expected one of: %s"
               .formatted(aware.trigger(), String.join(", ", incident.origin.rules().triggers())));
     }
     Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
@@ -56,7 +56,7 @@ final class OutsideDuties {
             .toList();
     if (started.isEmpty()) {
       throw refused(
-          "the clocks of \"%s\" run already; only an earlier time changes them"
+          "the deadlines for \"%s\" have already started; only an earlier time changes them"
               .formatted(aware.trigger()));
     }
     return () -> {
@@ -84,7 +84,8 @@ final class OutsideDuties {
     DutyClock clock = unanswered(reported.duty());
     if (reported.proof().isBlank()) {
       throw new RunbookException(
-          RunbookError.PROOF_MISSING, "say where it can be seen, such as a receipt or a ticket");
+          RunbookError.PROOF_MISSING,
+          "evidence is required; give a receipt number or a ticket, for example");
     }
     return () -> answer(clock, person, reported.proof(), false);
   }
@@ -99,7 +100,8 @@ final class OutsideDuties {
     if (incident.gone.containsAll(owner)) {
       incident.requireCommander(person, false);
     } else if (!IncidentContext.isAmong(person, owner)) {
-      throw refused("only \"%s\" may waive this duty".formatted(owner.getFirst()));
+      throw refused(
+          "only \"%s\" may waive this regulatory notification".formatted(owner.getFirst()));
     }
     if (waive.reason().isBlank()) {
       throw new RunbookException(
@@ -143,7 +145,7 @@ final class OutsideDuties {
         .orElseThrow(
             () ->
                 refused(
-                    "no outside duty \"%s\" is open; tasuki incident show lists them"
+                    "no regulatory notification \"%s\" is open; tasuki incident show lists them"
                         .formatted(name)));
   }
 

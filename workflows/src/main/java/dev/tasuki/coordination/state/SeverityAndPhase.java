@@ -30,11 +30,11 @@ final class SeverityAndPhase {
 
   Runnable severity(Person person, IncidentCommand.SetSeverity set) {
     if (set.severity() == memory.severity) {
-      throw refused("the severity is %s already".formatted(memory.severity));
+      throw refused("the severity is already %s".formatted(memory.severity));
     }
     if (memory.severity.above(set.severity())) {
       if (memory.commander.isEmpty()) {
-        throw refused("nobody has answered yet; say acknowledge to take the command");
+        throw refused("nobody has acknowledged yet; use \"acknowledge\" to become the commander");
       }
       incident.requireCommander(person, false);
       if (set.reason().isBlank()) {
@@ -71,10 +71,10 @@ final class SeverityAndPhase {
   /** The later phases stop clocks, so they are the commander's word. */
   Runnable phase(Person person, IncidentCommand.SetPhase set) {
     if (set.phase() == IncidentPhase.CLOSED) {
-      throw refused("an incident is closed by the command close");
+      throw refused("use \"close\" to close an incident");
     }
     if (set.phase() == memory.phase) {
-      throw refused("the phase is \"%s\" already".formatted(memory.phase.word()));
+      throw refused("the phase is already \"%s\"".formatted(memory.phase.word()));
     }
     if (!set.phase().acute()) {
       incident.requireCommander(person, true);

@@ -30,7 +30,8 @@ final class Todos {
 
   Runnable add(Person person, IncidentCommand.Todo todo) {
     if (memory.prevention.size() >= MOST) {
-      throw refused("an incident has at most %d todos; keep more in tickets".formatted(MOST));
+      throw refused(
+          "an incident has at most %d action items; track the others in tickets".formatted(MOST));
     }
     return () -> {
       int number = memory.prevention.size() + 1;
@@ -50,7 +51,7 @@ final class Todos {
   Runnable ticket(Person person, IncidentCommand.TodoTicket named) {
     Prevention todo = open(named.number());
     if (memory.signature.isPresent() && !todo.ticket().isEmpty()) {
-      throw refused("the report is signed; only todos can still be finished");
+      throw refused("the report is signed; only action items can still be completed");
     }
     return () -> {
       put(todo, named.ticket(), Optional.empty());
@@ -81,7 +82,10 @@ final class Todos {
         .filter(todo -> todo.number() == number && todo.done().isEmpty())
         .findFirst()
         .orElseThrow(
-            () -> refused("no todo %d is open; tasuki incident show lists them".formatted(number)));
+            () ->
+                refused(
+                    "no action item %d is open; tasuki incident show lists them"
+                        .formatted(number)));
   }
 
   Stream<Deadline> deadlines() {

@@ -54,7 +54,7 @@ final class CallsAndCommandTest {
     PlayedIncident night = openedBy(RUN, SEV2);
     night.passMinutes(11);
     assertThat(night.say(TARO, new Acknowledge()).message())
-        .isEqualTo("You command this incident now.");
+        .isEqualTo("You are now the incident commander.");
     night.passMinutes(10);
     assertThat(night.sent("pager call"))
         .containsExactly(
@@ -64,10 +64,10 @@ final class CallsAndCommandTest {
     assertThat(night.sent("call-over")).containsExactly("11 pager call-over @duty,@sre,@backup");
     assertThat(night.keys).doesNotHaveDuplicates();
     assertThat(night.log())
-        .startsWith("triage opened it as SEV2")
-        .containsOnlyOnce("The call went out by pager: @duty, @sre, @backup");
+        .startsWith("triage opened the incident as SEV2")
+        .containsOnlyOnce("The page was sent by pager: @duty, @sre, @backup");
     assertThatThrownBy(() -> night.say(HANAKO, new Acknowledge()))
-        .hasMessageContaining("\"taro\" commands");
+        .hasMessageContaining("the commander is \"taro\"");
   }
 
   @Test
@@ -75,7 +75,7 @@ final class CallsAndCommandTest {
     PlayedIncident night = openedBy(RUN, SEV2);
     assertThat(night.commander()).isEqualTo("hanako");
     assertThat(IncidentText.of(night.view(), night.now, Locale.ENGLISH, ZoneOffset.UTC).markdown())
-        .contains("Commander: hanako, called at", "NOT CONFIRMED");
+        .contains("Commander: hanako, paged at", "NOT CONFIRMED");
     night.passMinutes(5);
     assertThat(night.commander()).isEqualTo("taro");
     night.say(RUN, new IncidentCommand.Aware("card-data", Optional.empty(), ""));
@@ -83,14 +83,15 @@ final class CallsAndCommandTest {
     night.passMinutes(30);
     assertThat(night.commander()).isEqualTo("taro");
     assertThat(night.view().unconfirmed()).isTrue();
-    assertThat(night.say(HANAKO, new Acknowledge()).message()).startsWith("You command");
+    assertThat(night.say(HANAKO, new Acknowledge()).message())
+        .startsWith("You are now the incident commander");
     assertThat(night.view().unconfirmed()).isFalse();
     assertThat(night.log())
         .filteredOn(line -> line.contains("command"))
         .containsExactly(
-            "hanako is called, and commands until somebody answers",
-            "taro is called, and commands until somebody answers",
-            "hanako took the command");
+            "hanako is being paged, and is incident commander until someone acknowledges",
+            "taro is being paged, and is incident commander until someone acknowledges",
+            "hanako became incident commander");
   }
 
   @Test
@@ -138,8 +139,8 @@ final class CallsAndCommandTest {
     assertThat(night.machine().paged()).singleElement().returns(List.of("@csirt"), OpenCall::to);
     assertThat(night.log())
         .containsOnlyOnce(
-            "hanako answered the call",
-            "Not everybody was reached by pager: hanako acknowledged a page that is for others, so the call goes on");
+            "hanako acknowledged the page",
+            "Some recipients were not reached by pager: hanako acknowledged a page that is for others, so the call goes on");
   }
 
   @Test
@@ -190,7 +191,8 @@ final class CallsAndCommandTest {
             night.now);
     assertThat(night.commander()).isEqualTo("taro");
     assertThat(night.view().calls()).isEmpty();
-    assertThat(night.log()).contains("Not everybody was reached by phone: hanako has no phone");
+    assertThat(night.log())
+        .contains("Some recipients were not reached by phone: hanako has no phone");
   }
 
   @Test
@@ -205,7 +207,8 @@ final class CallsAndCommandTest {
   @Test
   void theOldCommanderCommandsUntilTheNewOneHasTaken() {
     PlayedIncident night = openedBy(HANAKO, SEV2);
-    assertThatThrownBy(() -> night.say(TARO, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(TARO, new Take("")))
+        .hasMessageContaining("not asked to take over");
     assertThatThrownBy(() -> night.say(TARO, to("chie")))
         .hasMessageContaining("only the commander");
     night.say(HANAKO, to("taro"));
@@ -214,7 +217,8 @@ final class CallsAndCommandTest {
     assertThat(night.sent("call-to-command"))
         .startsWith("0 slack call-to-command taro")
         .contains("5 pager call-to-command taro");
-    assertThatThrownBy(() -> night.say(CHIE, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(CHIE, new Take("")))
+        .hasMessageContaining("not asked to take over");
     night.say(TARO, new Take("I wait for the failover"));
     night.passMinutes(20);
     assertThat(night.commander()).isEqualTo("taro");
@@ -247,7 +251,8 @@ final class CallsAndCommandTest {
     night.passMinutes(23);
     night.say(HANAKO, fact("I was on the phone"));
     assertThat(night.view().handOver()).isEmpty();
-    assertThatThrownBy(() -> night.say(TARO, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(TARO, new Take("")))
+        .hasMessageContaining("not asked to take over");
   }
 
   @Test
@@ -304,7 +309,7 @@ final class CallsAndCommandTest {
     assertThat(night.say(HANAKO, new Acknowledge(), "same").counted()).isTrue();
     assertThat(night.say(HANAKO, new Acknowledge(), "same").counted()).isFalse();
     assertThat(night.say(TARO, fact("seen"), "same").counted()).isTrue();
-    assertThat(night.log()).containsOnlyOnce("hanako answered the call");
+    assertThat(night.log()).containsOnlyOnce("hanako acknowledged the page");
   }
 
   @Test

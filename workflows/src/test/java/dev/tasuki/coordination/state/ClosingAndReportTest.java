@@ -112,8 +112,8 @@ final class ClosingAndReportTest {
         .filteredOn(line -> line.contains(DRAIN))
         .containsExactly(
             "taro added the run " + DRAIN + ": Replace a node",
-            DRAIN + " asks: Drain n1?",
-            "hanako approved in " + DRAIN + ": Drain n1? · go",
+            DRAIN + " is waiting for a response: Drain n1?",
+            "hanako approved a request of " + DRAIN + ": Drain n1? · go",
             DRAIN + " made a change: did kubernetes.drain-node",
             DRAIN + " ended: done: all is said");
   }
@@ -123,13 +123,13 @@ final class ClosingAndReportTest {
     resolve();
     night.hear(run(RunState.HELD, List.of(), List.of()));
     assertThatThrownBy(() -> night.say(TARO, new Close("")))
-        .hasMessageContaining("The run " + DRAIN + " is not over");
+        .hasMessageContaining("The run " + DRAIN + " has not ended");
     night.hear(ended(change("kubernetes.cordon", UndoState.DEBT)));
     assertThatThrownBy(() -> night.say(TARO, new Close("")))
-        .hasMessageContaining("Debt D1")
-        .hasMessageNotContaining("is not over");
+        .hasMessageContaining("Failed rollback D1")
+        .hasMessageNotContaining("has not ended");
     assertThatThrownBy(() -> night.say(TARO, new Settle("D1", "")))
-        .hasMessageContaining("where it can be seen");
+        .hasMessageContaining("evidence is required");
     night.say(TARO, new Settle("d1", "uncordoned by hand, OPS-7"));
     night.say(TARO, new Close(""));
     assertThat(night.view().phase()).isEqualTo(IncidentPhase.CLOSED);
@@ -218,7 +218,7 @@ final class ClosingAndReportTest {
     assertThat(night.view().duties().getFirst().deadline())
         .isEqualTo(START.plus(Duration.ofDays(3)));
     assertThatThrownBy(() -> night.say(TARO, new Aware("eu-personal-data", Optional.empty(), "")))
-        .hasMessageContaining("run already");
+        .hasMessageContaining("have already started");
     resolve();
     night.passDays(4);
     assertThat(night.sent("mail duty-due"))
@@ -228,7 +228,7 @@ final class ClosingAndReportTest {
             "3456 mail duty-due hanako",
             "4320 mail duty-due hanako",
             "5760 mail duty-due hanako");
-    assertThat(night.log()).containsOnlyOnce("The outside report gdpr is overdue");
+    assertThat(night.log()).containsOnlyOnce("The regulatory notification gdpr is overdue");
     assertThatThrownBy(() -> night.say(HANAKO, new Close(""))).hasMessageContaining("gdpr");
     assertThatThrownBy(() -> night.say(TARO, new Waive("gdpr", "no")))
         .hasMessageContaining("only the commander");
@@ -236,7 +236,7 @@ final class ClosingAndReportTest {
         .hasMessageContaining("needs a reason");
     night.say(HANAKO, new Waive("gdpr", "the data was encrypted"));
     assertThatThrownBy(() -> night.say(TARO, new Reported("gdpr", "receipt 7")))
-        .hasMessageContaining("no outside duty");
+        .hasMessageContaining("no regulatory notification");
     assertThat(night.machine().nextDeadline()).isEmpty();
   }
 
@@ -282,14 +282,14 @@ final class ClosingAndReportTest {
     rubbish.put(new Fact("x".repeat(2_001), Optional.empty()), "2001 characters");
     rubbish.put(new Fact("\u001b[2J", Optional.empty()), "control character");
     rubbish.put(new Fact("soon", Optional.of(START.plus(Duration.ofHours(9)))), "in the future");
-    rubbish.put(new Field("occurred", "at three"), "no time with its zone");
+    rubbish.put(new Field("occurred", "at three"), "not a time with a zone");
     rubbish.put(new Field("blame", "taro"), "no field \"blame\"");
-    rubbish.put(new Link("War Room", "https://example.com"), "no name of a link");
+    rubbish.put(new Link("War Room", "https://example.com"), "not a valid link name");
     rubbish.put(new Todo("a\nb", "taro", START, ""), "several lines");
     rubbish.put(new Todo("a", "taro", Instant.MAX, ""), "check its year");
-    rubbish.put(new TodoDone(-1, ""), "no todo -1");
+    rubbish.put(new TodoDone(-1, ""), "no action item -1");
     rubbish.put(new Aware("rain", Optional.empty(), ""), "personal-data");
-    rubbish.put(new SetPhase(IncidentPhase.CLOSED, ""), "by the command close");
+    rubbish.put(new SetPhase(IncidentPhase.CLOSED, ""), "to close an incident");
     rubbish.forEach(
         (command, why) ->
             assertThatThrownBy(() -> night.say(HANAKO, command)).hasMessageContaining(why));

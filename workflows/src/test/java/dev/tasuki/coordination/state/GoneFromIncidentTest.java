@@ -23,12 +23,14 @@ class GoneFromIncidentTest {
 
   @Test
   void anybodyTakesTheCommandFromACommanderWhoIsGoneAndFromNoOther() {
-    assertThatThrownBy(() -> night.say(TARO, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(TARO, new Take("")))
+        .hasMessageContaining("not asked to take over");
     night.gone.add("hanako");
     assertThatThrownBy(() -> night.say(TARO, new Close("false alarm")))
-        .hasMessageContaining("say take");
+        .hasMessageContaining("to take over");
     night.say(TARO, new Take(""));
-    assertThatThrownBy(() -> night.say(CHIE, new Take(""))).hasMessageContaining("not offered");
+    assertThatThrownBy(() -> night.say(CHIE, new Take("")))
+        .hasMessageContaining("not asked to take over");
     night.say(TARO, new Close("false alarm"));
     assertThat(night.machine().view().closed()).isPresent();
   }

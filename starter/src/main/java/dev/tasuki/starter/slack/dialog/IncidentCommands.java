@@ -23,6 +23,7 @@ import dev.tasuki.incident.IncidentCommand.Todo;
 import dev.tasuki.incident.IncidentCommand.TodoDone;
 import dev.tasuki.incident.IncidentCommand.TodoTicket;
 import dev.tasuki.incident.IncidentCommand.Waive;
+import dev.tasuki.incident.IncidentCommandNames;
 import dev.tasuki.incident.IncidentPhase;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
@@ -164,7 +165,12 @@ final class IncidentCommands {
   }
 
   /** The fields are in the order in which they are typed. */
-  record Form(String word, List<Field> fields, Function<IncidentValues, IncidentCommand> command) {}
+  record Form(String word, List<Field> fields, Function<IncidentValues, IncidentCommand> command) {
+    /** What users type; {@code word} names the button, and never changes. */
+    String name() {
+      return IncidentCommandNames.current(word);
+    }
+  }
 
   private static Form form(
       String word, Function<IncidentValues, IncidentCommand> command, Field... fields) {

@@ -4,6 +4,7 @@ import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incident.IncidentCommand;
+import dev.tasuki.incident.IncidentCommandNames;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.text.IncidentSummary;
 import dev.tasuki.incident.text.IncidentText;
@@ -83,7 +84,7 @@ record IncidentDialog(
 
   private static Form form(String word) {
     return IncidentCommands.ALL.stream()
-        .filter(form -> form.word().equals(word))
+        .filter(form -> form.name().equals(IncidentCommandNames.current(word)))
         .findFirst()
         .orElseThrow(
             () ->
@@ -92,7 +93,7 @@ record IncidentDialog(
                     "incident " + word,
                     "incident "
                         + NearestName.of(
-                                word, IncidentCommands.ALL.stream().map(Form::word).toList())
+                                word, IncidentCommands.ALL.stream().map(Form::name).toList())
                             .orElse("help")));
   }
 

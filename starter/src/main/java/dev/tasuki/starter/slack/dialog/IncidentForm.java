@@ -34,7 +34,7 @@ record IncidentForm(Form form, Scene scene) {
       rest = parts.length > 1 ? parts[1] : "";
     }
     if (!rest.isEmpty()) {
-      throw Declined.usage("incident.too-much", form.word(), rest);
+      throw Declined.usage("incident.too-much", form.name(), rest);
     }
     return values;
   }
@@ -108,7 +108,7 @@ record IncidentForm(Form form, Scene scene) {
   private SequencedMap<String, String> choices(Field field) {
     SequencedMap<String, String> choices = field.choices().apply(scene);
     if (choices.isEmpty()) {
-      throw Declined.usage("incident.nothing", scene.view().id(), form.word());
+      throw Declined.usage("incident.nothing", scene.view().id(), form.name());
     }
     return choices;
   }
