@@ -87,19 +87,14 @@ record ArgoApplication(GenericKubernetesResource object) {
 
   /** Such as {@code https://git.example.com/shop.git deploy at main}. */
   static Text shown(List<SortedMap<String, Object>> sources) {
-    return Text.join(
-        ", ",
-        sources.stream()
-            .map(
-                source -> {
-                  String path = Tree.text(source, "path");
-                  return Text.of(
-                      "fact.source",
-                      Tree.text(source, "repoURL"),
-                      path.isEmpty() ? Tree.text(source, "chart") : path,
-                      Tree.text(source, "targetRevision"));
-                })
-            .toList());
+    return Text.join(", ", sources.stream().map(ArgoApplication::source).toList());
+  }
+
+  private static Text source(Map<String, Object> source) {
+    String path = Tree.text(source, "path");
+    String what = path.isEmpty() ? Tree.text(source, "chart") : path;
+    return Text.of(
+        "fact.source", Tree.text(source, "repoURL"), what, Tree.text(source, "targetRevision"));
   }
 
   /** The operation that has been asked for and has not ended. */

@@ -105,11 +105,7 @@ final class ArgoOperations {
             });
     if (withdrawn) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          ("a sync window of the Argo CD project holds back the operation on %s; it was withdrawn"
-                  + " and nothing was deployed. Try again when the window is open, or allow manual"
-                  + " syncs in it (manualSync)")
-              .formatted(shown));
+          RunbookError.TARGET_INVALID, Text.of("argocd.sync-window", shown).english());
     }
   }
 

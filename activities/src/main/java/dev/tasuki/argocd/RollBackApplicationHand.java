@@ -102,9 +102,7 @@ public record RollBackApplicationHand(KubernetesClients clients, InstantSource c
     if (application.syncsByItself()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          ("Application \"%s/%s\" syncs by itself and would bring the new release"
-                  + " back; pause that before with argocd.pause-autosync")
-              .formatted(input.namespace(), input.application()));
+          Text.of("argocd.would-resync", input.namespace(), input.application()).english());
     }
     SortedMap<String, Object> sync = new TreeMap<>();
     sync.put("prune", input.prune());

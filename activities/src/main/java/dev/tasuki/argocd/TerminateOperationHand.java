@@ -33,9 +33,12 @@ public record TerminateOperationHand(KubernetesClients clients)
           () -> {
             throw new RunbookException(
                 RunbookError.TARGET_CONFLICT,
-                ("Argo CD has not taken up the operation of %s on Application \"%s/%s\", and cannot"
-                        + " break it off; look again in some seconds")
-                    .formatted(read.operation(), input.namespace(), input.application()));
+                Text.of(
+                        "argocd.not-taken-up",
+                        read.operation(),
+                        input.namespace(),
+                        input.application())
+                    .english());
           });
     }
     if (read.ended() || read.phase().equals(ArgoApplication.TERMINATING)) {

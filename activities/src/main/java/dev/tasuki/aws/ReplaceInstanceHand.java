@@ -163,8 +163,11 @@ public final class ReplaceInstanceHand implements PreparingHand<Input, Output> {
             () ->
                 new RunbookException(
                     RunbookError.TARGET_INVALID,
-                    ("instance %s is in no Auto Scaling group of account \"%s\" in %s; it has to be"
-                            + " replaced by whatever made it")
-                        .formatted(instanceId, call.target().account(), call.target().region())));
+                    Text.of(
+                            "instance.no-group",
+                            instanceId,
+                            call.target().account(),
+                            call.target().region())
+                        .english()));
   }
 }

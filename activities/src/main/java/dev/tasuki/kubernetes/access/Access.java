@@ -4,6 +4,7 @@ import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.ClusterAccess.Authority;
 import dev.tasuki.configuration.ClusterAccess.Login;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.Config;
@@ -109,9 +110,7 @@ record Access(Config config, Optional<BearerToken> token) {
     if (host == null || port == null) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          ("cluster \"%s\" is to be reached from within, and this worker runs in no pod of it"
-                  + " (KUBERNETES_SERVICE_HOST is not set); write \"kubeconfig\" or \"eks\"")
-              .formatted(cluster.name()));
+          Text.of("cluster.not-within", cluster.name()).english());
     }
     String address = host.contains(":") ? "[" + host + "]" : host;
     Config config =

@@ -1,5 +1,6 @@
 package dev.tasuki.kubernetes.access;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
@@ -53,9 +54,8 @@ final class BoundedHttp extends JdkHttpClientFactory {
       if (!free.tryAcquire(WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         return refused(
             RunbookError.TARGET_THROTTLED,
-            ("%d requests to cluster \"%s\" wait for answers already (to %s); nothing more was"
-                    + " sent to it until it answers")
-                .formatted(AT_ONCE, cluster, identity == Identity.READ ? "read" : "change"));
+            Text.of("cluster.busy", AT_ONCE, cluster, identity == Identity.READ ? "read" : "change")
+                .english());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -3,6 +3,7 @@ package dev.tasuki.kubernetes.access;
 import dev.tasuki.configuration.ClusterAccess;
 import dev.tasuki.configuration.Guarded;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.CauseText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -88,10 +89,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     if (connection == null) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          ("cluster \"%s\" is only read: this worker's tasuki.yml names nobody who changes it;"
-                  + " write \"change\" under clusters.%s, such as"
-                  + " \"change: { context: %s-changes }\", and restart the worker")
-              .formatted(cluster, cluster, cluster));
+          Text.of("cluster.read-only", cluster, cluster, cluster).english());
     }
     return connection.open();
   }

@@ -31,10 +31,8 @@ final class DrainEffects {
     if (!NodeFields.unschedulable(node)) {
       lines.add(Text.of("drain.cordon"));
     }
-    List<String> lost = sorted.lostForGood().stream().sorted().toList();
-    lost.forEach(pod -> lines.add(Text.of("drain.lost", pod)));
-    List<String> data = sorted.localDataLost().stream().sorted().toList();
-    data.forEach(pod -> lines.add(Text.of("drain.data", pod)));
+    sorted.lostForGood().stream().sorted().forEach(pod -> lines.add(Text.of("drain.lost", pod)));
+    sorted.localDataLost().stream().sorted().forEach(pod -> lines.add(Text.of("drain.data", pod)));
     lines.addAll(whatBudgetsSay(sorted.evict()));
     byOwner(sorted.evict()).forEach((owner, count) -> lines.add(Text.of("drain.of", count, owner)));
     Map<Text, Integer> left = new TreeMap<>(Comparator.comparing(Text::english));

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.DrainNode.Output;
 import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.node.Nodes;
 import dev.tasuki.kubernetes.view.NodeFields;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.Node;
@@ -44,10 +45,7 @@ public record DrainNodeHand(KubernetesClients clients, InstantSource clock)
   private static void refuseUncordoned(Input input, Node node) {
     if (!NodeFields.unschedulable(node)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          ("node \"%s\" is not cordoned, so evicted pods could return to it; cordon it first with"
-                  + " kubernetes.cordon")
-              .formatted(input.node()));
+          RunbookError.TARGET_INVALID, Text.of("drain.uncordoned", input.node()).english());
     }
   }
 

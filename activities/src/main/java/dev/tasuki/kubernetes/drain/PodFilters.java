@@ -6,6 +6,7 @@ import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Metadata;
 import dev.tasuki.kubernetes.view.PodFields;
 import dev.tasuki.message.Text;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -78,14 +79,9 @@ final class PodFilters {
           }
         }
         case Verdict.Leave(Text reason) -> {
+          ObjectMeta named = pod.getMetadata();
+          sorted.leave().add(new Skipped(named.getNamespace(), named.getName(), reason.english()));
           sorted.whyLeft().add(reason);
-          sorted
-              .leave()
-              .add(
-                  new Skipped(
-                      pod.getMetadata().getNamespace(),
-                      pod.getMetadata().getName(),
-                      reason.english()));
         }
         case Verdict.Forbid forbid ->
             sorted.forbidden().add(PodFields.nameOf(pod) + " " + forbid.reason());

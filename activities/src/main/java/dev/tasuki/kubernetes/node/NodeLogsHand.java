@@ -134,10 +134,7 @@ public record NodeLogsHand(KubernetesClients clients, Uploads uploads, InstantSo
     boolean ended = Tree.at(capture(found), "state", "completed").isPresent();
     if (!ended && !ours(found, attempt)) {
       throw new RunbookException(
-          RunbookError.TARGET_CONFLICT,
-          ("another request for the logs of node \"%s\" is under way; wait for its end, or delete the"
-                  + " NodeDiagnostic of that name")
-              .formatted(input.node()));
+          RunbookError.TARGET_CONFLICT, Text.of("node.logs.busy", input.node()).english());
     }
   }
 

@@ -92,10 +92,7 @@ public record TaintNodeHand(KubernetesClients clients) implements ObjectHand<Inp
   private static void refuseReady(Input input, GenericKubernetesResource node) {
     if (input.key().equals(OUT_OF_SERVICE) && NodeFields.ready(node)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          ("node \"%s\" is Ready, so its machine runs: two could write to one volume; stop the"
-                  + " machine before")
-              .formatted(input.node()));
+          RunbookError.TARGET_INVALID, Text.of("taint.node-ready", input.node()).english());
     }
   }
 

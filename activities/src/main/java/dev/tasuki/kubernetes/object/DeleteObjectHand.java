@@ -178,9 +178,8 @@ public record DeleteObjectHand(KubernetesClients clients, InstantSource clock)
     if (!unexpected.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          ("%s has finalizers that \"expectFinalizers\" does not name: %s; nothing was deleted. See"
-                  + " who sets them, then name them or have them removed")
-              .formatted(place(input).shown(), String.join(", ", unexpected)));
+          Text.of("delete.finalizers", place(input).shown(), String.join(", ", unexpected))
+              .english());
     }
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.configuration.Guarded;
 import dev.tasuki.kubernetes.access.KubernetesClients;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -49,14 +50,14 @@ public final class ProtectedObjects {
     if (!missing.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_UNTOUCHABLE,
-          ("%s does not touch %s: it is guarded (%s); nothing was changed. Do it by hand, or have"
-                  + " whoever answers for tasuki.yml write under clusters.%s \"may-change: [%s]\"")
-              .formatted(
+          Text.of(
+                  "object.protected",
                   action,
                   place.shown(),
                   String.join(", ", missing),
                   cluster,
-                  String.join(", ", missing)));
+                  String.join(", ", missing))
+              .english());
     }
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.kubernetes.access.KubernetesClients;
 import dev.tasuki.kubernetes.view.AnswerLimits;
 import dev.tasuki.kubernetes.view.FlatFields;
 import dev.tasuki.kubernetes.view.Tree;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -109,16 +110,8 @@ public record WaitForHand(KubernetesClients clients, InstantSource clock)
     String shown = place(input).shown();
     throw new RunbookException(
         RunbookError.TARGET_NOT_FOUND,
-        uid.map(
-                other ->
-                    ("%s has UID \"%s\", not \"%s\": another object has taken its name; wait for that"
-                            + " one by its own UID, or by its name alone")
-                        .formatted(shown, other, input.uid()))
-            .orElseGet(
-                () ->
-                    ("there is no %s, and one with UID \"%s\" never comes again; wait for its name"
-                            + " alone")
-                        .formatted(shown, input.uid())));
+        uid.map(other -> Text.of("wait.other-uid", shown, other, input.uid()).english())
+            .orElseGet(() -> Text.of("wait.never-again", shown, input.uid()).english()));
   }
 
   /** What is looked at; exactly one thing. */

@@ -84,9 +84,7 @@ public record ForceDeletePodHand(KubernetesClients clients)
     if (machine.filter(NodeFields::ready).isPresent()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          ("pod \"%s/%s\" is not force-deleted: its node \"%s\" says that it is ready, so that the pod may"
-                  + " run; delete it with kubernetes.delete, or stop the machine before")
-              .formatted(input.namespace(), input.pod(), node));
+          Text.of("pod.may-run", input.namespace(), input.pod(), node).english());
     }
   }
 

@@ -157,9 +157,7 @@ public record PrunePodsHand(KubernetesClients clients, InstantSource clock)
     if (ended.size() > PrunePods.MOST) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          ("namespace \"%s\" has %d such pods, more than the %d that are deleted at once; narrow it by"
-                  + " \"selector\" or a longer \"olderThan\"")
-              .formatted(input.namespace(), ended.size(), PrunePods.MOST));
+          Text.of("pods.too-many", input.namespace(), ended.size(), PrunePods.MOST).english());
     }
     return ended;
   }
