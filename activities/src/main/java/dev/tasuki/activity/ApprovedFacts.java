@@ -4,13 +4,13 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.FactChange;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Compares what an approval rests on with what is there now. */
 final class ApprovedFacts {
@@ -34,12 +34,10 @@ final class ApprovedFacts {
     if (!changes.isEmpty()) {
       throw new RunbookException(
           RunbookError.APPROVAL_STALE,
-          "%s did not act, since it is not as it was approved: %s; have it approved again"
-              .formatted(
-                  contract.action(),
-                  changes.stream()
-                      .map(change -> change.inWords(SHOWN))
-                      .collect(Collectors.joining("; "))));
+          Text.of(
+              "did-not-act",
+              contract.action(),
+              Text.join("; ", changes.stream().map(change -> change.inWords("", SHOWN)).toList())));
     }
   }
 

@@ -1,14 +1,13 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.FailureDetails;
-import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -92,7 +91,7 @@ public final class FailureMapper {
     return built(
         new FailureDetails(
             RunbookError.RUN_RESET.id(),
-            plain(message),
+            plain(Text.unkeyed(message)),
             Optional.empty(),
             Optional.of(reset),
             Optional.empty()),
@@ -103,16 +102,13 @@ public final class FailureMapper {
     if (thrown instanceof SwitchedOff off) {
       return new FailureDetails(
           off.error().id(),
-          plain(String.valueOf(off.getMessage())),
+          plain(off.text()),
           Optional.empty(),
           Optional.empty(),
           Optional.of(off.standstill(progress.sent())));
     }
     if (thrown instanceof RunbookException known) {
-      return details(
-          afterSending(known.error(), progress),
-          Objects.requireNonNullElse(known.getMessage(), known.error().meaning()),
-          Optional.empty());
+      return details(afterSending(known.error(), progress), known.text(), Optional.empty());
     }
     Optional<TargetFailure> read =
         readers.stream().flatMap(reader -> reader.read(thrown).stream()).findFirst();
@@ -120,19 +116,19 @@ public final class FailureMapper {
       LOG.error("{} failed by a mistake of Tasuki itself", progress.activity(), thrown);
       return details(
           afterSending(RunbookError.INTERNAL_ERROR, progress),
-          "%s failed by a mistake of Tasuki itself (%s); the worker's log has more"
-              .formatted(progress.activity(), thrown.getClass().getSimpleName()),
+          Text.of("failed-by-mistake", progress.activity(), thrown.getClass().getSimpleName()),
           Optional.empty());
     }
     return switch (read.get()) {
       case TargetFailure.Refused refused ->
-          details(refused.code(), refused.message(), refused.retryAfter());
+          details(refused.code(), Text.unkeyed(refused.message()), refused.retryAfter());
       case TargetFailure.Unsent unsent ->
-          details(RunbookError.TARGET_UNSENT, unsent.message(), Optional.empty());
+          details(RunbookError.TARGET_UNSENT, Text.unkeyed(unsent.message()), Optional.empty());
       case TargetFailure.Unanswered unanswered ->
-          progress.sent()
-              ? details(RunbookError.OUTCOME_UNKNOWN, unanswered.message(), Optional.empty())
-              : details(RunbookError.TARGET_TRANSIENT, unanswered.message(), Optional.empty());
+          details(
+              progress.sent() ? RunbookError.OUTCOME_UNKNOWN : RunbookError.TARGET_TRANSIENT,
+              Text.unkeyed(unanswered.message()),
+              Optional.empty());
     };
   }
 
@@ -144,14 +140,13 @@ public final class FailureMapper {
   }
 
   private static FailureDetails details(
-      RunbookError error, String message, Optional<Duration> retryAfter) {
+      RunbookError error, Text message, Optional<Duration> retryAfter) {
     return new FailureDetails(
         error.id(), plain(message), retryAfter, Optional.empty(), Optional.empty());
   }
 
   /** One line of bounded length: messages of targets are outside data. */
-  private static String plain(String message) {
-    String line = message.replaceAll("\\p{Cntrl}+", " ").strip();
-    return ShortText.of(line, MESSAGE_LENGTH);
+  private static Text plain(Text message) {
+    return message.oneLine().cut(MESSAGE_LENGTH);
   }
 }

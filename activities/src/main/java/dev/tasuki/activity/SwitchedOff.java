@@ -2,6 +2,7 @@ package dev.tasuki.activity;
 
 import dev.tasuki.attempt.Frozen;
 import dev.tasuki.attempt.Standstill;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import java.util.Optional;
 
@@ -10,13 +11,14 @@ public final class SwitchedOff extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient Standstill stopped;
+  private final transient Text text;
 
   /**
    * A pause.
    *
    * @param revision of the switchboard that says so
    */
-  public static SwitchedOff paused(int revision, String message) {
+  public static SwitchedOff paused(int revision, Text message) {
     return new SwitchedOff(new Standstill(revision, false), message);
   }
 
@@ -25,14 +27,19 @@ public final class SwitchedOff extends RuntimeException {
    *
    * @param revision of the switchboard that was asked
    */
-  public static SwitchedOff frozen(int revision, Frozen frozen, String message) {
+  public static SwitchedOff frozen(int revision, Frozen frozen, Text message) {
     return new SwitchedOff(
         new Standstill(Standstill.Kind.FREEZE, revision, false, Optional.of(frozen)), message);
   }
 
-  private SwitchedOff(Standstill stopped, String message) {
-    super(message);
+  private SwitchedOff(Standstill stopped, Text message) {
+    super(message.english());
     this.stopped = stopped;
+    this.text = message;
+  }
+
+  Text text() {
+    return text;
   }
 
   public RunbookError error() {

@@ -7,6 +7,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.attempt.Standstill;
 import dev.tasuki.journal.Journal;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ class SwitchedHandsTest {
     switches =
         _ -> {
           if (checks.incrementAndGet() == check) {
-            throw SwitchedOff.paused(7, "set by the test");
+            throw SwitchedOff.paused(7, Text.unkeyed("set by the test"));
           }
         };
     FailureDetails failure =
@@ -88,7 +89,7 @@ class SwitchedHandsTest {
   void looksAndProbesGoOnWhereEverythingIsPaused() {
     switches =
         _ -> {
-          throw SwitchedOff.paused(1, "set by the test");
+          throw SwitchedOff.paused(1, Text.unkeyed("set by the test"));
         };
     hand.assertLooksAndProbes(temporal);
   }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import dev.tasuki.api.ApiProblem;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.TerminalText;
@@ -133,8 +133,8 @@ final class Api {
         new StringBuilder(problem.get().code())
             .append(": ")
             .append(error.map(known -> ErrorText.of(known, detail, language)).orElse(detail));
-    for (String line : problem.get().differences()) {
-      message.append("\n  ").append(TerminalText.line(Sentences.in(line, language)));
+    for (Text line : problem.get().differenceTexts()) {
+      message.append("\n  ").append(TerminalText.line(line.in(language)));
     }
     return new CliException(code, message.toString());
   }

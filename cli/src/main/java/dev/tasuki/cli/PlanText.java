@@ -2,7 +2,6 @@ package dev.tasuki.cli;
 
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.TerminalText;
 import dev.tasuki.type.DurationText;
@@ -123,7 +122,7 @@ final class PlanText {
             .gate()
             .map(gate -> texts.text("describe.gate", clean(gate)))
             .orElseGet(() -> texts.text("plan.unasked")));
-    text.line(2, texts.text("describe.undo", clean(Sentences.in(change.undo(), texts.language()))));
+    text.line(2, texts.text("describe.undo", clean(change.undoText().in(texts.language()))));
   }
 
   private static String clean(String outside) {

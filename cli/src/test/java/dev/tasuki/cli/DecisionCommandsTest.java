@@ -6,6 +6,7 @@ import dev.tasuki.api.AnswerRequest;
 import dev.tasuki.api.ApiProblem;
 import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Verdict;
 import dev.tasuki.run.RunState;
@@ -55,7 +56,8 @@ class DecisionCommandsTest {
                 List.of(),
                 List.of("off", "shut"),
                 Instant.EPOCH,
-                Optional.empty())));
+                Optional.empty(),
+                Text.EMPTY)));
     shown.put("view", view);
     starter.answer("GET " + ShownRun.RUN, 200, shown);
     starter.answer("POST " + ShownRun.WHOLE + "/answers", 200, new Answer(true, "Noted."));
@@ -100,7 +102,8 @@ class DecisionCommandsTest {
             409,
             "the question has changed",
             "TSK315",
-            List.of("drain: pods 7 → 9")));
+            List.of("drain: pods 7 → 9"),
+            List.of()));
     CommandRun run = starter.run("approve", "7f3a", "--digest", "deadbeef");
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err)

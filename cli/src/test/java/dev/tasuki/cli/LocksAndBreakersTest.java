@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.api.CloseRequest;
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.TakeRequest;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Answer;
 import dev.tasuki.storm.Breaker;
 import java.time.Duration;
@@ -23,9 +24,11 @@ class LocksAndBreakersTest {
   void locksSaysWhoHasEachWhatThatRunWaitsForAndWhoWaitsInOrder() {
     LockSummary.Standing holder =
         new LockSummary.Standing(
-            ShownRun.ID, "node-replace", ShownRun.START, "waits for @sre to answer");
-    LockSummary.Standing next = new LockSummary.Standing("x:prod-a:1", "x", ShownRun.START, "");
-    LockSummary.Standing last = new LockSummary.Standing("x:prod-a:2", "x", ShownRun.START, "");
+            ShownRun.ID, "node-replace", ShownRun.START, "waits for @sre to answer", Text.EMPTY);
+    LockSummary.Standing next =
+        new LockSummary.Standing("x:prod-a:1", "x", ShownRun.START, "", Text.EMPTY);
+    LockSummary.Standing last =
+        new LockSummary.Standing("x:prod-a:2", "x", ShownRun.START, "", Text.EMPTY);
     starter.answer(
         "GET /api/v1/locks",
         200,

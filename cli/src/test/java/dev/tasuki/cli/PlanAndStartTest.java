@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.api.PlanAnswer;
 import dev.tasuki.api.StartAnswer;
+import dev.tasuki.message.Text;
 import dev.tasuki.plan.PlannedStep;
 import dev.tasuki.record.Target;
 import java.time.Duration;
@@ -34,7 +35,8 @@ class PlanAndStartTest {
                     "kubernetes.drain-node",
                     "disruptive",
                     Optional.of("Drain n1?"),
-                    "none: they run elsewhere")),
+                    "none: they run elsewhere",
+                    Text.EMPTY)),
             List.of(
                 new PlannedStep(
                     0,

@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.api.Links;
 import dev.tasuki.api.RunPage;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
@@ -63,6 +64,8 @@ final class ShownRun {
         false,
         "",
         List.of(),
+        List.of(),
+        List.of(),
         List.of());
   }
 
@@ -94,7 +97,8 @@ final class ShownRun {
                     new TreeMap<>(Map.of("node", "n1")),
                     List.of("node"),
                     List.of("evicted"),
-                    true))
+                    true,
+                    Text.EMPTY))
             : List.of();
     RunView view =
         new RunView(
@@ -126,6 +130,10 @@ final class ShownRun {
             List.of(),
             new TreeMap<>(),
             Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Text.EMPTY,
+            Text.EMPTY,
             List.of());
     return new RunPage(view, LINKS, List.of("replace"));
   }

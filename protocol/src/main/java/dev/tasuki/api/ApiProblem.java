@@ -1,5 +1,7 @@
 package dev.tasuki.api;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.util.List;
 
 /**
@@ -10,4 +12,14 @@ import java.util.List;
  * @param differences between the question that was answered and the one that is open, line by line
  */
 public record ApiProblem(
-    String type, String title, int status, String detail, String code, List<String> differences) {}
+    String type,
+    String title,
+    int status,
+    String detail,
+    String code,
+    List<String> differences,
+    @Beside List<Text> differenceTexts) {
+  public ApiProblem {
+    differenceTexts = Text.beside(differences, differenceTexts);
+  }
+}

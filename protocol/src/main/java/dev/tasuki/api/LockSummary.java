@@ -1,5 +1,7 @@
 package dev.tasuki.api;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,5 +33,10 @@ public record LockSummary(
    * @param since when it came to have it, or to wait for it
    * @param now what it does or waits for; empty for all but the holder
    */
-  public record Standing(String run, String runbook, Instant since, String now) {}
+  public record Standing(
+      String run, String runbook, Instant since, String now, @Beside Text nowText) {
+    public Standing {
+      nowText = Text.beside(now, nowText);
+    }
+  }
 }

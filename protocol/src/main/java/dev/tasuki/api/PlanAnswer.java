@@ -1,5 +1,7 @@
 package dev.tasuki.api;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.plan.PlannedStep;
 import dev.tasuki.record.Target;
 import java.time.Duration;
@@ -45,7 +47,17 @@ public record PlanAnswer(
    * @param undo the action, or {@code none} with the reason, as the runbook says it
    */
   public record Change(
-      String step, String title, String action, String risk, Optional<String> gate, String undo) {}
+      String step,
+      String title,
+      String action,
+      String risk,
+      Optional<String> gate,
+      String undo,
+      @Beside Text undoText) {
+    public Change {
+      undoText = Text.beside(undo, undoText);
+    }
+  }
 
   /**
    * A gate.

@@ -2,6 +2,7 @@ package dev.tasuki.attempt;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,13 +60,14 @@ public record FactChange(String fact, String before, String after, Optional<Stri
    * For people, such as {@code nodeUid: was "u1", is "u2"}; of a list what is new comes first,
    * since the rest may be long.
    *
+   * @param prefix what stands in front of its name
    * @param most characters of each value that are shown
    */
-  public String inWords(int most) {
-    String change = "was " + ShortText.of(before, most) + ", is " + ShortText.of(after, most);
-    return fact
-        + ": "
-        + added.map(news -> "new " + ShortText.of(news, most) + "; ").orElse("")
-        + change;
+  public Text inWords(String prefix, int most) {
+    String was = ShortText.of(before, most);
+    String is = ShortText.of(after, most);
+    return added
+        .map(news -> Text.of("fact.new", prefix + fact, ShortText.of(news, most), was, is))
+        .orElseGet(() -> Text.of("text", prefix + fact, was, is));
   }
 }

@@ -2,9 +2,12 @@ package dev.tasuki.attempt;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.json.LeavesOutEmpty;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,8 +37,10 @@ public record FailureDetails(
     Optional<Standstill> standstill,
     List<String> auditIds,
     SortedMap<String, Object> noted,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untouched) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untouched,
+    @Beside Text messageText) {
   public FailureDetails {
+    messageText = Text.beside(Objects.requireNonNullElse(message, ""), messageText);
     auditIds = List.copyOf(auditIds);
     noted = Collections.unmodifiableSortedMap(new TreeMap<>(noted));
   }
@@ -43,25 +48,26 @@ public record FailureDetails(
   /** Of a hand that sent nothing, or to a target that keeps no audit log. */
   public FailureDetails(
       String code,
-      String message,
+      Text message,
       Optional<Duration> retryAfter,
       Optional<String> reset,
       Optional<Standstill> standstill) {
     this(
         code,
-        message,
+        message.english(),
         retryAfter,
         reset,
         standstill,
         List.of(),
         Collections.emptySortedMap(),
-        false);
+        false,
+        message);
   }
 
   /** The same, and what was sent and noted until then. */
   public FailureDetails after(
       List<String> sent, SortedMap<String, Object> progress, boolean nothingChanged) {
     return new FailureDetails(
-        code, message, retryAfter, reset, standstill, sent, progress, nothingChanged);
+        code, message, retryAfter, reset, standstill, sent, progress, nothingChanged, messageText);
   }
 }

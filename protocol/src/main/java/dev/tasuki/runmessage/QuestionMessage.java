@@ -7,8 +7,8 @@ import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.QuestionReference;
 import dev.tasuki.run.RunView;
 import java.util.ArrayList;
@@ -135,12 +135,12 @@ public final class QuestionMessage {
    * The first effect of each action, before the details of any. Of two steps with the same risk the
    * later one leads, since the earlier one prepares it, as a drain prepares a termination.
    */
-  static List<String> chiefEffects(RunView.Question question) {
+  static List<Text> chiefEffects(RunView.Question question) {
     Set<String> actions = new HashSet<>();
-    List<String> chief = new ArrayList<>();
-    List<String> details = new ArrayList<>();
+    List<Text> chief = new ArrayList<>();
+    List<Text> details = new ArrayList<>();
     for (RunView.PlannedStep step : worstFirst(question.steps().reversed())) {
-      for (String effect : step.effects()) {
+      for (Text effect : step.effectTexts()) {
         (actions.add(step.action() + " " + step.risk()) ? chief : details).add(effect);
       }
     }
@@ -160,7 +160,7 @@ public final class QuestionMessage {
   }
 
   private String effect(RunView view, RunView.Question question) {
-    List<String> effects = chiefEffects(question);
+    List<Text> effects = chiefEffects(question);
     String first =
         effects.isEmpty()
             ? messages.text(
@@ -181,8 +181,7 @@ public final class QuestionMessage {
             ? ""
             : "\n"
                 + messages.text(
-                    "run.wrong",
-                    SlackText.said(Sentences.wrong(view.wrong(), messages.language()), LONGEST));
+                    "run.wrong", SlackText.said(view.wrongText().in(messages.language()), LONGEST));
     return messages.text("question.effect", first) + also + wrong;
   }
 
@@ -193,8 +192,8 @@ public final class QuestionMessage {
         .map(called -> messages.text("question.call", called));
   }
 
-  private String effect(String sentence, int max) {
-    return SlackText.line(Sentences.in(sentence, messages.language()), max);
+  private String effect(Text text, int max) {
+    return SlackText.line(text.in(messages.language()), max);
   }
 
   private List<String> fields(RunView view, RunView.Question question) {
@@ -241,7 +240,7 @@ public final class QuestionMessage {
     List<String> lines = new ArrayList<>();
     if (!question.differences().isEmpty()) {
       lines.add(messages.text("question.differences"));
-      question.differences().forEach(d -> lines.add("• " + effect(d, LONGEST)));
+      question.differenceTexts().forEach(d -> lines.add("• " + effect(d, LONGEST)));
     }
     return lines;
   }

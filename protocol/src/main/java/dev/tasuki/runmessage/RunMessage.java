@@ -6,8 +6,8 @@ import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.blockkit.StartOffer;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
@@ -103,7 +102,7 @@ public final class RunMessage {
               view.state() == RunState.DONE && view.mode() == Mode.EXECUTE
                   ? "run.was-wrong"
                   : "run.wrong",
-              SlackText.said(Sentences.wrong(view.wrong(), language), LONGEST_LINE)));
+              said(view.wrongText(), LONGEST_LINE)));
     }
     if (!view.reason().isEmpty()) {
       lines.add(messages.text("run.reason", SlackText.line(view.reason(), LONGEST_REASON)));
@@ -137,14 +136,10 @@ public final class RunMessage {
 
   /** What the run does now, or its result; without the state in front, which the title has. */
   public static String now(RunView view, Messages messages) {
-    String now = NowText.of(view, messages.language());
-    String said =
-        Stream.of(view.state().word(), messages.text("state." + view.state().word()))
-            .filter(state -> view.state().ended() && now.startsWith(state + ": "))
-            .findFirst()
-            .map(state -> now.substring(state.length() + 2))
-            .orElse(now);
-    return SlackText.said(said, LONGEST_RESULT);
+    Locale language = messages.language();
+    return SlackText.said(
+        view.state().ended() ? view.result().in(language) : NowText.of(view, language),
+        LONGEST_RESULT);
   }
 
   private List<String> waitingFor(RunView view) {
@@ -221,8 +216,8 @@ public final class RunMessage {
     return Block.Button.of(messages.text(label), action, view.id());
   }
 
-  private String said(String sentence, int max) {
-    return SlackText.said(Sentences.in(sentence, language), max);
+  private String said(Text text, int max) {
+    return SlackText.said(text.in(language), max);
   }
 
   private static String change(RunView.Change change, Messages messages) {
@@ -240,7 +235,7 @@ public final class RunMessage {
     List<String> lines = new ArrayList<>();
     for (StepView step :
         StepView.folded(view.steps()).stream().filter(step -> !step.quiet()).toList()) {
-      String detail = step.detail().isEmpty() ? "" : " — " + said(step.detail(), 120);
+      String detail = step.detail().isEmpty() ? "" : " — " + said(step.detailText(), 120);
       lines.add(
           INDENT.repeat(Math.min(step.depth(), 6))
               + symbol(step.state())
@@ -263,8 +258,8 @@ public final class RunMessage {
     }
     parts.add(messages.text("run.started", SlackText.date(view.started())));
     List<String> notes =
-        view.notes().stream()
-            .filter(note -> !note.startsWith(ChatNotes.FAILED))
+        view.noteTexts().stream()
+            .filter(note -> !ChatNotes.isFailure(note))
             .map(n -> said(n, LONGEST_LINE))
             .toList();
     parts.addAll(Lines.first(notes, 3, messages));

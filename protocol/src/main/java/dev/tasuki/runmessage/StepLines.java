@@ -4,8 +4,8 @@ import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ record StepLines(Messages messages) {
             messages.text("risk." + QuestionMessage.risk(step.risk()).word()),
             messages.text("fidelity." + fidelity(step))));
     List<String> effects =
-        step.effects().stream()
+        step.effectTexts().stream()
             .filter(
                 effect ->
                     whole
@@ -69,22 +69,25 @@ record StepLines(Messages messages) {
     facts("step.input", whole ? step.input() : unsaid(step.input(), question))
         .ifPresent(lines::add);
     facts("step.facts", step.facts()).filter(_ -> whole).ifPresent(lines::add);
-    lines.add(undo(step.undo()));
+    lines.add(undo(step.undoText()));
     return lines;
   }
 
-  private String undo(String words) {
-    String[] parts = words.split(": ", 2);
-    String why = parts.length == 2 ? effect(parts[1], LONGEST) : "";
-    return switch (parts[0]) {
-      case "none" -> messages.text("step.no-undo", why).strip();
-      case "not needed" -> messages.text("step.needs-no-undo", why).strip();
-      default -> messages.text("step.undo", effect(words, LONGEST));
-    };
+  private String undo(Text undo) {
+    if (undo.equals(Text.of("none.2"))) {
+      return messages.text("step.no-undo", "").strip();
+    }
+    return undo.argumentOf("none", 0)
+        .map(why -> messages.text("step.no-undo", effect(why, LONGEST)))
+        .or(
+            () ->
+                undo.argumentOf("not-needed", 0)
+                    .map(why -> messages.text("step.needs-no-undo", effect(why, LONGEST))))
+        .orElseGet(() -> messages.text("step.undo", effect(undo, LONGEST)));
   }
 
-  private String effect(String sentence, int max) {
-    return SlackText.line(Sentences.in(sentence, messages.language()), max);
+  private String effect(Text text, int max) {
+    return SlackText.line(text.in(messages.language()), max);
   }
 
   /** Without the one long name that the question has; of two it matters which is which. */

@@ -6,7 +6,6 @@ import dev.tasuki.blockkit.SlackMessage;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepView;
@@ -150,7 +149,10 @@ public final class WaitMessage {
     return switch (wait) {
       case Wait.Order order -> held(view, order.held());
       case Wait.Answer answer ->
-          List.of(messages.text("wait.asked", SlackText.lines(answer.form().text(), 4 * LONGEST)));
+          List.of(
+              messages.text(
+                  "wait.asked",
+                  SlackText.lines(answer.form().promptText().in(language), 4 * LONGEST)));
       case Wait.Resume _ ->
           List.of(messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)));
     };
@@ -159,8 +161,7 @@ public final class WaitMessage {
   private List<String> held(RunView view, RunView.Held held) {
     List<String> lines = new ArrayList<>();
     lines.add(messages.text("wait.step", SlackText.line(title(view, held.path()), LONGEST)));
-    lines.add(
-        messages.text("wait.why", SlackText.said(Sentences.in(held.why(), language), 2 * LONGEST)));
+    lines.add(messages.text("wait.why", SlackText.said(held.whyText().in(language), 2 * LONGEST)));
     if (held.unknown()) {
       lines.add(messages.text("wait.unknown"));
     }

@@ -3,6 +3,7 @@ package dev.tasuki.attempt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,8 @@ class AuditedTest {
     ActionAnswer answer =
         new ActionAnswer(new TreeMap<>(Map.of("node", "n1")), true).audited(IDS).sealed("sha256:0");
     FailureDetails failure =
-        new FailureDetails("TSK405", "no", Optional.empty(), Optional.empty(), Optional.empty())
+        new FailureDetails(
+                "TSK405", Text.unkeyed("no"), Optional.empty(), Optional.empty(), Optional.empty())
             .after(IDS, new TreeMap<>(Map.of("uid", "u-1")), true);
 
     assertThat(Json.read(Json.write(answer), ActionAnswer.class)).isEqualTo(answer);
@@ -44,7 +46,11 @@ class AuditedTest {
     assertThat(
             Json.write(
                 new FailureDetails(
-                    "TSK405", "no", Optional.empty(), Optional.empty(), Optional.empty())))
+                    "TSK405",
+                    Text.unkeyed("no"),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())))
         .isEqualTo("{\"code\":\"TSK405\",\"message\":\"no\"}");
   }
 }

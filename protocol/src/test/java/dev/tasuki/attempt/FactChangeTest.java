@@ -17,7 +17,9 @@ class FactChangeTest {
 
   private static List<String> between(
       SortedMap<String, Object> approved, SortedMap<String, Object> found) {
-    return FactChange.between(approved, found).stream().map(c -> c.inWords(60)).toList();
+    return FactChange.between(approved, found).stream()
+        .map(c -> c.inWords("", 60).english())
+        .toList();
   }
 
   @Test

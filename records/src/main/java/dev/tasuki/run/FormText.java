@@ -2,7 +2,6 @@ package dev.tasuki.run;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.run.RunView.Field;
 import dev.tasuki.run.RunView.Form;
 import dev.tasuki.run.TextColumns.Cell;
@@ -27,7 +26,7 @@ final class FormText {
     List<String> lines = new ArrayList<>();
     String title =
         messages.text(
-            "form", form.path(), TerminalText.line(Sentences.in(form.text(), messages.language())));
+            "form", form.path(), TerminalText.line(form.promptText().in(messages.language())));
     lines.add(TerminalColour.WAITING.write(title, style.color()));
     TextColumns table = new TextColumns();
     for (Field field : form.fields()) {
@@ -57,7 +56,7 @@ final class FormText {
   private String limits(Field field) {
     List<String> parts = new ArrayList<>();
     if (!field.description().isEmpty()) {
-      parts.add(Sentences.in(field.description(), messages.language()));
+      parts.add(field.descriptionText().in(messages.language()));
     }
     if (!field.choices().isEmpty()) {
       parts.add(messages.text("form.choices", shown(field.choices())));

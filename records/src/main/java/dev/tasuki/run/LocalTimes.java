@@ -1,5 +1,6 @@
 package dev.tasuki.run;
 
+import dev.tasuki.message.Text;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,6 +20,11 @@ public final class LocalTimes {
   private static final ZoneId UTC = ZoneId.of("UTC");
 
   private LocalTimes() {}
+
+  /** The text in a language, with its times in that zone. Its data stays as it is. */
+  public static String in(Text text, Locale language, ZoneId zone) {
+    return text.in(language, times -> in(times, zone));
+  }
 
   /** The same text, with the times in it in that zone. */
   public static String in(String text, ZoneId zone) {

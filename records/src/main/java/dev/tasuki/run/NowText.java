@@ -1,11 +1,13 @@
 package dev.tasuki.run;
 
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView.Held;
 import dev.tasuki.run.RunView.Question;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What a run does now, in one line of the reader's language. The line is not escaped. */
@@ -14,25 +16,27 @@ public final class NowText {
 
   /** In Japanese for {@code ja}; otherwise as the run itself says it. */
   public static String of(RunView view, Locale language) {
-    return language.getLanguage().equals("ja")
-        ? inWords(view, Messages.of(NowText.class, language))
-        : view.now();
+    return of(view, language, text -> text.in(language));
   }
 
-  private static String inWords(RunView view, Messages messages) {
+  /** The same, with times in a zone. */
+  public static String of(RunView view, Locale language, ZoneId zone) {
+    return of(view, language, text -> LocalTimes.in(text, language, zone));
+  }
+
+  private static String of(RunView view, Locale language, Function<Text, String> shown) {
+    if (!language.getLanguage().equals("ja") || view.state() == RunState.PAUSED) {
+      return shown.apply(view.nowText());
+    }
+    Messages messages = Messages.of(NowText.class, language);
     if (view.state().ended()) {
-      String word = messages.text("run." + view.state().word());
-      String said = view.now().replaceFirst("^" + view.state().word() + ": ", "");
-      return messages.text("now.ended", word, translated(said, messages));
+      return messages.text("run." + view.state().word()) + ": " + shown.apply(view.result());
     }
     if (view.state() == RunState.HELD && !view.held().isEmpty()) {
       Held first = view.held().getFirst();
       return messages.text("now.held", first.path(), String.join(", ", first.ways()));
     }
-    if (view.state() == RunState.PAUSED) {
-      return messages.text(
-          "now.paused", translated(view.now().replaceFirst("^paused: ", ""), messages));
-    }
+
     if (!view.questions().isEmpty()) {
       Question first = view.questions().getFirst();
       return first.approved().isEmpty()
@@ -53,11 +57,7 @@ public final class NowText {
     return messages.text(
         view.state() == RunState.UNDOING ? "now.undoes" : "now.runs",
         title,
-        last.detail().isEmpty() ? "" : " · " + translated(last.detail(), messages));
-  }
-
-  private static String translated(String sentence, Messages messages) {
-    return Sentences.in(sentence, messages.language());
+        last.detail().isEmpty() ? "" : " · " + shown.apply(last.detailText()));
   }
 
   private static boolean underWay(StepView step) {

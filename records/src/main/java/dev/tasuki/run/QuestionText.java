@@ -2,7 +2,7 @@ package dev.tasuki.run;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView.PlannedStep;
 import dev.tasuki.run.RunView.Question;
 import dev.tasuki.run.TextColumns.Cell;
@@ -44,14 +44,8 @@ final class QuestionText {
                   TerminalText.line(inputs(aside.input()))));
     }
     question
-        .differences()
-        .forEach(
-            line ->
-                lines.add(
-                    INDENT
-                        + messages.text(
-                            "difference",
-                            TerminalText.line(Sentences.in(line, style.language())))));
+        .differenceTexts()
+        .forEach(line -> lines.add(INDENT + messages.text("difference", said(line))));
     TextColumns table = new TextColumns();
     table.row(label("question.risk"), Cell.of(messages.text("on", question.risk(), place(view))));
     table.row(label("question.needs"), Cell.of(needed(question.approvals())));
@@ -133,22 +127,18 @@ final class QuestionText {
             (name, value) ->
                 table.row(Cell.of(name), Cell.of(value(value)), Cell.of(messages.text("fact"))));
     lines.addAll(table.lines(INDENT.repeat(3), style.color()));
-    step.effects()
-        .forEach(
-            effect ->
-                lines.add(
-                    INDENT.repeat(3)
-                        + "→ "
-                        + TerminalText.line(Sentences.in(effect, style.language()))));
+    step.effectTexts().forEach(effect -> lines.add(INDENT.repeat(3) + "→ " + said(effect)));
     lines.add(
         INDENT.repeat(3)
             + messages.text(
                 "planned.undo",
-                step.undo().isEmpty()
-                    ? messages.text("undo.none")
-                    : TerminalText.line(Sentences.in(step.undo(), style.language())),
+                step.undo().isEmpty() ? messages.text("undo.none") : said(step.undoText()),
                 fidelity(step.fidelity())));
     return lines;
+  }
+
+  private String said(Text text) {
+    return TerminalText.line(text.in(style.language()));
   }
 
   private String fidelity(String word) {

@@ -1,7 +1,7 @@
 package dev.tasuki.run;
 
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunView.Change;
 import dev.tasuki.run.RunView.Held;
@@ -99,7 +99,7 @@ public final class RunText {
     if (!view.notes().isEmpty()) {
       lines.add("");
       lines.add(TerminalColour.BOLD.write(messages.text("notes"), style.color()));
-      view.notes().forEach(note -> lines.add(INDENT + said(note)));
+      view.noteTexts().forEach(note -> lines.add(INDENT + said(note)));
     }
     return String.join("\n", lines) + "\n";
   }
@@ -141,7 +141,7 @@ public final class RunText {
     table.row(
         label("now"),
         new Cell(
-            TerminalText.line(LocalTimes.in(NowText.of(view, style.language()), style.zone())),
+            TerminalText.line(NowText.of(view, style.language(), style.zone())),
             ink(view.state())));
     table.row(label("waiting"), Cell.of(waiting(view)));
     List<String> commands = next.of(view, yours);
@@ -158,10 +158,7 @@ public final class RunText {
   private Cell wrong(RunView view) {
     return view.wrong().isEmpty()
         ? Cell.of(messages.text("wrong.nothing"))
-        : new Cell(
-            TerminalText.line(
-                LocalTimes.in(Sentences.wrong(view.wrong(), style.language()), style.zone())),
-            TerminalColour.BAD);
+        : new Cell(said(view.wrongText()), TerminalColour.BAD);
   }
 
   private String change(RunView view, Change change) {
@@ -209,7 +206,7 @@ public final class RunText {
     List<String> lines = new ArrayList<>();
     String title = messages.text("held", held.path(), clock(view, held.since()), held.code());
     lines.add(TerminalColour.BAD.write(title, style.color()));
-    lines.add(INDENT + said(held.why()));
+    lines.add(INDENT + said(held.whyText()));
     if (held.unknown()) {
       lines.add(INDENT + messages.text("held.unknown"));
     }
@@ -259,7 +256,7 @@ public final class RunText {
   private String detail(RunView view, StepView step) {
     List<String> parts = new ArrayList<>();
     if (!step.detail().isEmpty()) {
-      parts.add(said(step.detail()));
+      parts.add(said(step.detailText()));
     }
     view.changes().stream()
         .filter(change -> change.path().equals(step.path()) && !change.approvedBy().isEmpty())
@@ -273,8 +270,8 @@ public final class RunText {
     return String.join("; ", parts);
   }
 
-  private String said(String sentence) {
-    return TerminalText.line(LocalTimes.in(Sentences.in(sentence, style.language()), style.zone()));
+  private String said(Text text) {
+    return TerminalText.line(LocalTimes.in(text, style.language(), style.zone()));
   }
 
   private static String took(StepView step, Instant now) {

@@ -1,5 +1,7 @@
 package dev.tasuki.run;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
@@ -62,7 +64,10 @@ public record RunView(
     SortedMap<String, Object> outputs,
     Optional<String> bundle,
     List<Answered> answers,
-    Optional<Triage> triage) {
+    Optional<Triage> triage,
+    @Beside Text wrongText,
+    @Beside Text nowText,
+    @Beside List<Text> noteTexts) {
   private static final int PARTS_OF_AN_ID = 3;
   private static final Pattern RUN_ID = Pattern.compile("[^: ]+:[^: ]+:[^: ]{10}");
 
@@ -79,96 +84,38 @@ public record RunView(
     proposals = List.copyOf(proposals);
     answers = List.copyOf(answers);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+    wrongText = EarlierViews.wrong(Text.beside(wrong, wrongText));
+    nowText = EarlierViews.now(state, Text.beside(now, nowText));
+    noteTexts = Text.beside(notes, noteTexts).stream().map(EarlierViews::note).toList();
   }
 
-  /** One that no triage has started. */
-  public RunView(
-      String id,
-      String firstRunId,
-      String runbook,
-      String title,
-      String definitionDigest,
-      Target target,
-      Person requester,
-      Mode mode,
-      String reason,
-      SortedMap<String, Object> parameters,
-      Optional<AlertOrigin> alert,
-      Instant started,
-      Optional<Instant> ended,
-      RunState state,
-      String wrong,
-      List<Change> changes,
-      String now,
-      List<Question> questions,
-      List<Held> held,
-      List<StepView> steps,
-      List<String> notes,
-      List<Form> forms,
-      List<Lock> locks,
-      List<Evidence> evidence,
-      List<Proposal> proposals,
-      SortedMap<String, Object> outputs,
-      Optional<String> bundle,
-      List<Answered> answers) {
-    this(
-        id,
-        firstRunId,
-        runbook,
-        title,
-        definitionDigest,
-        target,
-        requester,
-        mode,
-        reason,
-        parameters,
-        alert,
-        started,
-        ended,
-        state,
-        wrong,
-        changes,
-        now,
-        questions,
-        held,
-        steps,
-        notes,
-        forms,
-        locks,
-        evidence,
-        proposals,
-        outputs,
-        bundle,
-        answers,
-        Optional.empty());
+  /** How it ended, without its state in front; while it is open, what it is doing. */
+  public Text result() {
+    return state.ended() ? nowText.argumentOf("now.ended", 1).orElse(nowText) : nowText;
   }
 
   /** The same run with what is known of its running steps beyond what it remembers itself. */
-  public RunView withProgress(String nowInstead, List<StepView> stepsInstead) {
-    return with(nowInstead, stepsInstead, locks, answers, notes);
+  public RunView withProgress(Text nowInstead, List<StepView> stepsInstead) {
+    return with(nowInstead, stepsInstead, locks, answers, noteTexts);
   }
 
   /** The same run, with what its locks say of it now. */
   public RunView withLocks(List<Lock> locksInstead) {
-    return with(now, steps, locksInstead, answers, notes);
+    return with(nowText, steps, locksInstead, answers, noteTexts);
   }
 
   /** The same run with other answers. */
   public RunView withAnswers(List<Answered> answersInstead) {
-    return with(now, steps, locks, answersInstead, notes);
+    return with(nowText, steps, locks, answersInstead, noteTexts);
   }
 
   /** The same run with other notes. */
-  public RunView withNotes(List<String> notesInstead) {
-    return with(now, steps, locks, answers, notesInstead);
+  public RunView withNotes(List<Text> notesInstead) {
+    return with(nowText, steps, locks, answers, notesInstead);
   }
 
   private RunView with(
-      String now,
-      List<StepView> steps,
-      List<Lock> locks,
-      List<Answered> answers,
-      List<String> notes) {
+      Text now, List<StepView> steps, List<Lock> locks, List<Answered> answers, List<Text> notes) {
     return new RunView(
         id,
         firstRunId,
@@ -186,11 +133,11 @@ public record RunView(
         state,
         wrong,
         changes,
-        now,
+        now.english(),
         questions,
         held,
         steps,
-        notes,
+        Text.inEnglish(notes),
         forms,
         locks,
         evidence,
@@ -198,7 +145,10 @@ public record RunView(
         outputs,
         bundle,
         answers,
-        triage);
+        triage,
+        wrongText,
+        now,
+        notes);
   }
 
   /** For a run that executes what this one has looked at. */
@@ -303,54 +253,18 @@ public record RunView(
       String confirm,
       List<Aside> asides,
       List<Excluded> excluded,
-      List<List<String>> missing) {
+      List<List<String>> missing,
+      @Beside List<Text> differenceTexts) {
     public Question {
       steps = List.copyOf(steps);
       approvals = approvals.stream().map(List::copyOf).toList();
       approved = List.copyOf(approved);
       differences = List.copyOf(differences);
+      differenceTexts = Text.beside(differences, differenceTexts);
       asides = List.copyOf(asides);
       excluded = List.copyOf(excluded);
       // An open question always lacks one; a worker of an earlier release does not say which.
       missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
-    }
-
-    /** One that still needs all its approvals. */
-    public Question(
-        String gate,
-        int revision,
-        String digest,
-        String ask,
-        String risk,
-        List<PlannedStep> steps,
-        List<List<String>> approvals,
-        List<String> approved,
-        List<String> differences,
-        Instant asked,
-        Instant expires,
-        int reminders,
-        boolean escalated,
-        String confirm,
-        List<Aside> asides,
-        List<Excluded> excluded) {
-      this(
-          gate,
-          revision,
-          digest,
-          ask,
-          risk,
-          steps,
-          approvals,
-          approved,
-          differences,
-          asked,
-          expires,
-          reminders,
-          escalated,
-          confirm,
-          asides,
-          excluded,
-          approvals);
     }
 
     /** How many of the needed approvals it has. */
@@ -397,11 +311,15 @@ public record RunView(
       SortedMap<String, Object> facts,
       List<String> effects,
       String undo,
-      String fidelity) {
+      String fidelity,
+      @Beside List<Text> effectTexts,
+      @Beside Text undoText) {
     public PlannedStep {
       input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
       facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
       effects = List.copyOf(effects);
+      effectTexts = Text.beside(effects, effectTexts);
+      undoText = EarlierViews.undo(Text.beside(undo, undoText));
     }
   }
 
@@ -429,32 +347,10 @@ public record RunView(
       SortedMap<String, Object> input,
       List<String> changeable,
       List<String> needed,
-      boolean proof) {
-    /** One for which nothing is to be filled in. */
-    public Held(
-        String path,
-        int revision,
-        String why,
-        String code,
-        boolean unknown,
-        List<String> ways,
-        Instant since) {
-      this(
-          path,
-          revision,
-          why,
-          code,
-          unknown,
-          ways,
-          since,
-          "",
-          new TreeMap<>(),
-          List.of(),
-          List.of(),
-          false);
-    }
-
+      boolean proof,
+      @Beside Text whyText) {
     public Held {
+      whyText = Text.beside(why, whyText);
       ways = List.copyOf(ways);
       input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
       changeable = List.copyOf(changeable);
@@ -478,8 +374,10 @@ public record RunView(
       List<Field> fields,
       List<String> checklist,
       Instant asked,
-      Optional<Instant> expires) {
+      Optional<Instant> expires,
+      @Beside Text promptText) {
     public Form {
+      promptText = Text.beside(text, promptText);
       who = List.copyOf(who);
       fields = List.copyOf(fields);
       checklist = List.copyOf(checklist);
@@ -500,8 +398,10 @@ public record RunView(
       String description,
       boolean required,
       List<Object> preset,
-      List<Object> choices) {
+      List<Object> choices,
+      @Beside Text descriptionText) {
     public Field {
+      descriptionText = Text.beside(description, descriptionText);
       preset = List.copyOf(preset);
       choices = List.copyOf(choices);
     }

@@ -1,5 +1,7 @@
 package dev.tasuki.run;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +27,16 @@ public record StepView(
     String detail,
     int attempts,
     Optional<Instant> started,
-    Optional<Instant> ended) {
+    Optional<Instant> ended,
+    @Beside Text detailText) {
   /** How the end of a path looks where the runbook gives a step no name. */
   private static final Pattern UNNAMED =
       Pattern.compile(
           "(?:^|/)(?:assert|choose|finish|foreach|parallel|run|set|steps|wait)-[0-9]+$");
+
+  public StepView {
+    detailText = Text.beside(detail, detailText);
+  }
 
   /** Whether nobody has named it, and nothing is wrong with it: people need not see it. */
   public boolean quiet() {
@@ -52,7 +59,8 @@ public record StepView(
   }
 
   /** The same step with another line of detail. */
-  public StepView withDetail(String text) {
-    return new StepView(path, depth, kind, title, action, state, text, attempts, started, ended);
+  public StepView withDetail(Text text) {
+    return new StepView(
+        path, depth, kind, title, action, state, text.english(), attempts, started, ended, text);
   }
 }

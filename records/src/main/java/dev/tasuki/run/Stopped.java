@@ -1,16 +1,13 @@
 package dev.tasuki.run;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunView.Held;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** What lets a run go on that a pause or a freeze keeps from acting. */
 public final class Stopped {
   private static final String PASS = "pass";
-  private static final Pattern RESUME =
-      Pattern.compile("tasuki resume (?:--all|--target \\S+|[^\\s-]\\S*)");
 
   private Stopped() {}
 
@@ -19,14 +16,8 @@ public final class Stopped {
     if (view.state() != RunState.PAUSED) {
       return Optional.empty();
     }
-    // The reason of the pause stands in front of it, and is whatever somebody typed.
     return Optional.of(
-        RESUME
-            .matcher(view.now())
-            .results()
-            .reduce((_, last) -> last)
-            .map(MatchResult::group)
-            .orElse("tasuki freezes"));
+        view.nowText().argumentOf("go-on", 1).map(Text::english).orElse("tasuki freezes"));
   }
 
   /** Whether a freeze is what the step waits for. */

@@ -1,5 +1,6 @@
 package dev.tasuki.switchboard;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.record.SwitchScope;
 import java.time.Instant;
 import java.util.List;
@@ -23,10 +24,20 @@ public record Pause(
   }
 
   /** What is paused, by whom, when and why, in one line. */
-  public String inWords() {
-    String what = scope == SwitchScope.EVERYTHING ? "everything" : scope.word() + " " + name;
-    String why = reason.isBlank() ? "" : ": " + reason;
-    return "%s is paused by %s since %s%s".formatted(what, by, since, why);
+  public Text inWords() {
+    Text paused =
+        switch (scope) {
+          case RUN -> Text.of("run", name, by, since);
+          case TARGET -> Text.of("target", name, by, since);
+          case EVERYTHING -> Text.of("all", by, since);
+        };
+    Text why = by.equals("tasuki") ? Text.unkeyed(reason) : Text.literal(reason);
+    return reason.isBlank() ? paused : Text.join(": ", paused, why);
+  }
+
+  /** The same, with the command that resumes it. */
+  public Text withWayOn() {
+    return Text.of("go-on", inWords(), resume());
   }
 
   public String resume() {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
 import dev.tasuki.message.ResourceText;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunView.Held;
 import java.io.IOException;
@@ -56,7 +57,20 @@ class RunTextTest {
   }
 
   private static Held frozen(String... ways) {
-    return new Held("drain", 1, "frozen", "TSK431", false, List.of(ways), START);
+    return new Held(
+        "drain",
+        1,
+        "frozen",
+        "TSK431",
+        false,
+        List.of(ways),
+        START,
+        "",
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        false,
+        Text.EMPTY);
   }
 
   @Test
@@ -87,7 +101,21 @@ class RunTextTest {
   @CsvSource({"en, true", "en, false", "ja, true", "ja, false"})
   void everyWayOnHasAMeaningWhateverIsKnown(Locale language, boolean unknown) {
     List<String> ways = Arrays.stream(WayOn.values()).map(WayOn::word).toList();
-    Held held = new Held("drain", 1, "frozen", "TSK431", unknown, ways, START);
+    Held held =
+        new Held(
+            "drain",
+            1,
+            "frozen",
+            "TSK431",
+            unknown,
+            ways,
+            START,
+            "",
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            false,
+            Text.EMPTY);
     RunText text = new RunText(new RunText.Style(language, false, ZoneOffset.UTC));
     assertThat(text.render(stopped(RunState.HELD, "held", held), NOW))
         .contains(ways.stream().map(way -> "tasuki " + way + " ").toList());
@@ -197,10 +225,17 @@ class RunTextTest {
                 List.of("@sre"),
                 List.of(
                     new RunView.Field(
-                        "nodes", "list of name", "", true, List.of(), List.of("n1", "n2"))),
+                        "nodes",
+                        "list of name",
+                        "",
+                        true,
+                        List.of(),
+                        List.of("n1", "n2"),
+                        Text.EMPTY)),
                 List.of("the lights are on"),
                 START,
-                Optional.of(START.plusSeconds(60)))));
+                Optional.of(START.plusSeconds(60)),
+                Text.EMPTY)));
     json.put(
         "locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);

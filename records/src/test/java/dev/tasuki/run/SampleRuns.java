@@ -1,5 +1,6 @@
 package dev.tasuki.run;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
@@ -43,7 +44,9 @@ final class SampleRuns {
                     sorted("uid", "6c1f"),
                     List.of("evicts 7 pods, 2 of them of shop/api"),
                     "kubernetes.uncordon",
-                    "full"),
+                    "full",
+                    List.of(),
+                    Text.EMPTY),
                 new PlannedStep(
                     "replace-instance",
                     "aws.asg.replace-instance",
@@ -52,7 +55,9 @@ final class SampleRuns {
                     sorted(),
                     List.of(),
                     "",
-                    "none")),
+                    "none",
+                    List.of(),
+                    Text.EMPTY)),
             List.of(List.of("@platform-sre", "@ic")),
             List.of(),
             List.of(),
@@ -61,6 +66,8 @@ final class SampleRuns {
             0,
             false,
             "",
+            List.of(),
+            List.of(),
             List.of(),
             List.of());
     return view(
@@ -82,7 +89,8 @@ final class SampleRuns {
                 "asked @platform-sre",
                 0,
                 Optional.of(START.plusSeconds(61)),
-                Optional.empty()),
+                Optional.empty(),
+                Text.EMPTY),
             new StepView(
                 "drain",
                 1,
@@ -93,7 +101,8 @@ final class SampleRuns {
                 "",
                 0,
                 Optional.empty(),
-                Optional.empty())));
+                Optional.empty(),
+                Text.EMPTY)));
   }
 
   static RunView held() {
@@ -131,7 +140,13 @@ final class SampleRuns {
                 "TSK408",
                 true,
                 List.of("retry", "done", "undo", "abort"),
-                START.plusSeconds(120))),
+                START.plusSeconds(120),
+                "",
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                false,
+                Text.EMPTY)),
         List.of(
             step("cordon", 0, "action", "", "kubernetes.cordon", 70, 71, 2),
             step("drain", 0, "action", "", "kubernetes.drain-node", 71, 4500, 1)));
@@ -156,7 +171,8 @@ final class SampleRuns {
         "",
         attempts,
         Optional.of(START.plusSeconds(from)),
-        Optional.of(START.plusSeconds(to)));
+        Optional.of(START.plusSeconds(to)),
+        Text.EMPTY);
   }
 
   static RunView view(
@@ -195,6 +211,10 @@ final class SampleRuns {
         List.of(),
         new TreeMap<>(),
         Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Text.EMPTY,
+        Text.EMPTY,
         List.of());
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,17 @@ import org.junit.jupiter.api.Test;
 final class StepViewTest {
   private static StepView step(String path, String kind, StepState state) {
     return new StepView(
-        path, path.length() - 1, kind, "", "", state, "", 0, Optional.empty(), Optional.empty());
+        path,
+        path.length() - 1,
+        kind,
+        "",
+        "",
+        state,
+        "",
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        Text.EMPTY);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.attempt.LockNews;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.AnswerRecord;
 import dev.tasuki.record.CommandRecord;
@@ -45,7 +46,7 @@ public final class RecordingRun implements DynamicWorkflow {
     var _ = StarterFixture.KEYS.verifier().verify(input.start());
     operations.input = Optional.of(input);
     Workflow.await(() -> operations.aborted && Workflow.isEveryHandlerFinished());
-    return new RunOutcome(RunState.ABORTED, "aborted");
+    return new RunOutcome(RunState.ABORTED, Text.literal("aborted"));
   }
 
   private static final class Operations implements RunOperations {
@@ -190,6 +191,8 @@ public final class RecordingRun implements DynamicWorkflow {
               false,
               "",
               List.of(),
+              List.of(),
+              List.of(),
               List.of());
       return new RunView(
           start.workflowId(),
@@ -219,6 +222,10 @@ public final class RecordingRun implements DynamicWorkflow {
           List.of(),
           new TreeMap<>(),
           Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          Text.EMPTY,
+          Text.EMPTY,
           List.of());
     }
   }

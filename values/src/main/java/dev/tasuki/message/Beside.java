@@ -21,7 +21,7 @@ public @interface Beside {
     public boolean equals(@Nullable Object value) {
       return value instanceof List<?> texts
           ? texts.stream().allMatch(this::equals)
-          : value instanceof Text text && text.isOnlyEnglish();
+          : value instanceof Text text && text.isUnkeyed();
     }
 
     @Override

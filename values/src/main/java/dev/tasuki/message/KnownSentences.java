@@ -61,6 +61,11 @@ public final class KnownSentences {
     return english.length() > LONGEST ? Optional.empty() : japanese(english, 0);
   }
 
+  /** The same for what stands inside another sentence. */
+  Optional<String> japaneseOfPart(String english) {
+    return english.length() > LONGEST ? Optional.empty() : japanese(english, 1);
+  }
+
   private Optional<String> japanese(String english, int depth) {
     if (depth == DEEPEST) {
       return Optional.empty();

@@ -1,8 +1,6 @@
 package dev.tasuki.message;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * Translates finished English by matching it against known sentences. One that is not known stays
@@ -16,23 +14,16 @@ public final class Sentences {
 
   /** In Japanese for {@code ja}; otherwise as it is. The sentence is data, and not escaped. */
   public static String in(String english, Locale language) {
-    return language.getLanguage().equals("ja")
+    return Bundles.isJapanese(language)
         ? Japanese.KNOWN.japanese(english).orElse(english)
         : english;
   }
 
-  /** What is wrong with a run: sentences, each perhaps behind the path of a step. */
-  public static String wrong(String wrong, Locale language) {
-    return Arrays.stream(wrong.split(" · ", -1))
-        .map(part -> behindPath(part, language))
-        .collect(Collectors.joining(" · "));
-  }
-
-  private static String behindPath(String part, Locale language) {
-    int end = part.indexOf(": ");
-    return end < 0 || (part.indexOf(' ') < end && knows(part))
-        ? in(part, language)
-        : part.substring(0, end + 2) + in(part.substring(end + 2), language);
+  /** The same for what stands inside another sentence. */
+  static String part(String english, Locale language) {
+    return Bundles.isJapanese(language)
+        ? Japanese.KNOWN.japaneseOfPart(english).orElse(english)
+        : english;
   }
 
   /** Whether the sentence has a translation. */

@@ -9,10 +9,14 @@ public final class ShortList {
 
   /** The first {@code most} of them, and then an entry that counts the rest, if there is any. */
   public static List<String> of(List<String> all, int most) {
+    return Text.inEnglish(ofTexts(all.stream().map(Text::literal).toList(), most));
+  }
+
+  /** The same for texts. */
+  public static List<Text> ofTexts(List<Text> all, int most) {
     return all.size() <= most
         ? all
-        : Stream.concat(
-                all.stream().limit(most), Stream.of("and %d more".formatted(all.size() - most)))
+        : Stream.concat(all.stream().limit(most), Stream.of(Text.of("more", all.size() - most)))
             .toList();
   }
 }

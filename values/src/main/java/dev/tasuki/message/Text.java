@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class Text {
   /** Says nothing. */
   public static final Text EMPTY = literal("");
+
+  private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}+");
 
   /** See {@link TextForm}. */
   private final Object form;
@@ -99,7 +104,7 @@ public final class Text {
 
   /** The text of a stored English field. An older build stored none, which gives an unkeyed one. */
   public static Text beside(String english, @Nullable Text stored) {
-    return stored == null ? unkeyed(english) : new Text(stored.form, english);
+    return stored == null || stored.isUnkeyed() ? unkeyed(english) : new Text(stored.form, english);
   }
 
   /** The same for a list. */
@@ -124,7 +129,51 @@ public final class Text {
 
   /** In Japanese for {@code ja}; in English otherwise, or if a key is unknown. Not escaped. */
   public String in(Locale language) {
-    return Bundles.isJapanese(language) ? TextForm.render(form, language).orElse(english) : english;
+    return Bundles.isJapanese(language) ? in(language, UnaryOperator.identity()) : english;
+  }
+
+  /**
+   * The same, with other times.
+   *
+   * @param times rewrites each instant, and unkeyed English, which may hold some; never data
+   */
+  public String in(Locale language, UnaryOperator<String> times) {
+    return isUnkeyed()
+        ? times.apply(Sentences.in(english, language))
+        : TextForm.render(form, language, times).orElse(english);
+  }
+
+  /**
+   * An argument of the first sentence with this key, here or further inside. Code that depends on
+   * what a text says asks this, and never reads its words.
+   */
+  public Optional<Text> argumentOf(String key, int index) {
+    return TextForm.argumentOf(form, key, index)
+        .filter(found -> TextForm.english(found).isPresent())
+        .map(Text::read);
+  }
+
+  /** What was joined to make it; otherwise the text alone. */
+  public List<Text> parts() {
+    return form instanceof List<?> list && list.indexOf(TextForm.JOINED) == 0
+        ? list.stream().skip(2).map(Text::read).toList()
+        : List.of(this);
+  }
+
+  /** With another text wherever that part stands. */
+  public Text replace(Text part, Text other) {
+    return read(TextForm.replace(form, inner -> inner.equals(part.form) ? other.form : inner));
+  }
+
+  /** With spaces in place of line breaks and other control characters. */
+  public Text oneLine() {
+    return new Text(
+        TextForm.replace(form, inner -> inner instanceof String data ? oneLine(data) : inner),
+        oneLine(english).strip());
+  }
+
+  private static String oneLine(String text) {
+    return CONTROLS.matcher(text).replaceAll(" ");
   }
 
   public boolean isEmpty() {
@@ -138,9 +187,9 @@ public final class Text {
         : new Text(TextForm.cut(form, most), ShortText.of(english, most));
   }
 
-  /** Whether the English says all that there is to store. */
-  boolean isOnlyEnglish() {
-    return equals(unkeyed(english));
+  /** Whether nothing is known of it but its English. */
+  public boolean isUnkeyed() {
+    return isEmpty() || (form instanceof List<?> list && list.indexOf(TextForm.UNKEYED) == 0);
   }
 
   @JsonValue
@@ -150,7 +199,7 @@ public final class Text {
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static Text read(Object form) {
-    return new Text(form, TextForm.render(form, Locale.ENGLISH).orElseGet(form::toString));
+    return new Text(form, TextForm.english(form).orElseGet(form::toString));
   }
 
   private static Text argument(Object value) {

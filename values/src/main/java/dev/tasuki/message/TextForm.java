@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A {@link Text} as it is stored. A string is literal. A list is a key or one of the marks below,
@@ -22,13 +23,13 @@ final class TextForm {
   private TextForm() {}
 
   /** Empty if any part was written by a build with other keys. */
-  static Optional<String> render(Object form, Locale language) {
+  static Optional<String> render(Object form, Locale language, UnaryOperator<String> times) {
     if (!(form instanceof List<?> list) || list.isEmpty()) {
       return form instanceof String literal ? Optional.of(literal) : Optional.empty();
     }
     List<String> arguments = new ArrayList<>();
     for (Object argument : list.subList(1, list.size())) {
-      Optional<String> rendered = render(argument, language);
+      Optional<String> rendered = render(argument, language, times);
       if (rendered.isEmpty()) {
         return rendered;
       }
@@ -37,11 +38,32 @@ final class TextForm {
     Optional<String> first = arguments.stream().findFirst();
     String key = String.valueOf(list.getFirst());
     return switch (key) {
-      case UNKEYED -> first.map(english -> Sentences.in(english, language));
+      case UNKEYED -> first.map(english -> Sentences.part(english, language)).map(times);
       case JOINED -> first.map(by -> String.join(by, arguments.subList(1, arguments.size())));
-      case TIME -> first;
+      case TIME -> first.map(times);
       default -> Bundles.fill(key, arguments, language);
     };
+  }
+
+  static Optional<String> english(Object form) {
+    return render(form, Locale.ENGLISH, UnaryOperator.identity());
+  }
+
+  static Optional<Object> argumentOf(Object form, String key, int index) {
+    if (!(form instanceof List<?> list)) {
+      return Optional.empty();
+    }
+    return list.indexOf(key) == 0 && index + 1 < list.size()
+        ? Optional.of(list.get(index + 1))
+        : list.stream().flatMap(inner -> argumentOf(inner, key, index).stream()).findFirst();
+  }
+
+  /** Changes the innermost first. */
+  static Object replace(Object form, UnaryOperator<Object> change) {
+    return change.apply(
+        form instanceof List<?> list
+            ? list.stream().map(inner -> replace(inner, change)).toList()
+            : form);
   }
 
   /** Later arguments get the room that earlier ones leave; joined parts without room go. */
@@ -54,7 +76,7 @@ final class TextForm {
     for (Object argument : list.subList(1, list.size())) {
       Object shorter = TIME.equals(list.getFirst()) ? argument : cut(argument, room);
       kept.add(shorter);
-      room -= render(shorter, Locale.ENGLISH).orElseGet(shorter::toString).length();
+      room -= english(shorter).orElseGet(shorter::toString).length();
       if (room <= 0 && JOINED.equals(list.getFirst()) && kept.size() > 2) {
         break;
       }

@@ -1,5 +1,7 @@
 package dev.tasuki.problem;
 
+import dev.tasuki.message.Text;
+
 /**
  * An error with its code, where a method cannot return it. The message follows the house's grammar
  * and holds no secret.
@@ -8,15 +10,26 @@ public final class RunbookException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final RunbookError error;
+  private final transient Text text;
+
+  public RunbookException(RunbookError error, Text text) {
+    super(text.english());
+    this.error = error;
+    this.text = text;
+  }
 
   public RunbookException(RunbookError error, String message) {
-    super(message);
-    this.error = error;
+    this(error, Text.unkeyed(String.valueOf(message)));
   }
 
   public RunbookException(RunbookError error, String message, Throwable cause) {
-    super(message, cause);
-    this.error = error;
+    this(error, message);
+    initCause(cause);
+  }
+
+  /** The message, for any language. */
+  public Text text() {
+    return text;
   }
 
   public RunbookError error() {

@@ -52,10 +52,9 @@ class SentencesTest {
   }
 
   @Test
-  void whyARunIsHeldIsTranslatedBehindItsPathAndItsCode() {
-    assertThat(
-            Sentences.wrong("act/cordon: TSK403 cluster \"a\" has no node \"n1\"", Locale.JAPANESE))
-        .isEqualTo("act/cordon: TSK403 クラスター「a」にノード「n1」はありません");
+  void whyARunIsHeldIsTranslatedBehindItsCode() {
+    assertThat(ja("TSK403 cluster \"a\" has no node \"n1\""))
+        .isEqualTo("TSK403 クラスター「a」にノード「n1」はありません");
     assertThat(
             ja(
                 "node \"n1\" cannot be drained as asked, and nothing was evicted: shop/bare has no"

@@ -7,6 +7,7 @@ import dev.tasuki.attempt.Frozen;
 import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.checkup.LostSwitches;
 import dev.tasuki.configuration.Freeze;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -137,8 +138,7 @@ final class SwitchWatch implements Switches, AutoCloseable {
     ActionCall call = change.call();
     int revision = board.revision();
     Optional<SwitchedOff> pause =
-        stopping(board, call)
-            .map(p -> SwitchedOff.paused(revision, p.inWords() + ". To go on: " + p.resume()));
+        stopping(board, call).map(p -> SwitchedOff.paused(revision, p.withWayOn()));
     if (pause.isPresent() || !change.freezes()) {
       return pause;
     }
@@ -156,14 +156,13 @@ final class SwitchWatch implements Switches, AutoCloseable {
     return SwitchedOff.frozen(
         revision,
         frozen,
-        "the freeze %s%s holds until %s; %s"
-            .formatted(
-                freeze.name(),
-                why,
-                lifted ? "it is lifted" : until,
-                freeze.approvers().isEmpty()
-                    ? "nobody may let this pass"
-                    : String.join(", ", freeze.approvers()) + " may let this pass"));
+        Text.of(
+            "freeze-holds-until",
+            freeze.name() + why,
+            lifted ? Text.of("lifted") : until,
+            freeze.approvers().isEmpty()
+                ? Text.of("nobody-may-let")
+                : Text.of("may-let-pass", String.join(", ", freeze.approvers()))));
   }
 
   private Believed lookNow(long now) {

@@ -7,12 +7,12 @@ import dev.tasuki.interpreter.context.StepTree;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
-import java.util.regex.Matcher;
 
 /** Somebody cancelled the run in Temporal itself: it undoes, and its history says who it was. */
 final class Cancellation {
-  private static final String CANCELLED = "Cancelled in Temporal";
+  private static final Text CANCELLED = Text.of("cancelled-temporal");
 
   private final Run run;
 
@@ -23,28 +23,31 @@ final class Cancellation {
   }
 
   void asked(String reason) {
-    run.stop(
-        RunState.ABORTED, CANCELLED + (reason.isBlank() ? "." : ": " + Run.cut(reason, 300)), true);
+    Text why =
+        reason.isBlank()
+            ? Text.of("sentence", CANCELLED)
+            : Text.join(": ", CANCELLED, Run.cut(reason, 300));
+    run.stop(RunState.ABORTED, why, true);
     run.call(StepTree.ROOT, ServiceCall.CANCELLER, "", run.reference, "who cancelled the run");
   }
 
   private void by(Canceller canceller) {
     String identity = canceller.identity().isBlank() ? "unknown" : canceller.identity();
-    told(CANCELLED + " by " + Run.cut(identity, 200) + ", as Temporal's history says");
+    told(Text.of("cancelled.by", Run.cut(identity, 200)));
   }
 
   private void unread(CallFailure failure) {
-    told(CANCELLED + " by unknown: its history could not be read: " + failure.message());
+    told(Text.of("by-unknown-history", CANCELLED, failure.message()));
   }
 
-  private void told(String who) {
+  private void told(Text who) {
     run.note(who);
     run.memory.ending =
         run.memory.ending.map(
             ending ->
                 new RunMemory.Ending(
                     ending.outcome(),
-                    ending.message().replaceFirst(CANCELLED, Matcher.quoteReplacement(who)),
+                    ending.messageText().replace(CANCELLED, who),
                     ending.undo(),
                     ending.stop()));
   }

@@ -21,6 +21,7 @@ import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunViews;
 import dev.tasuki.interpreter.walking.Walker;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.AnswerRecord;
@@ -201,7 +202,7 @@ public final class Interpreter {
   }
 
   /** Something that people should know of the run, beside its steps. */
-  public void note(String note) {
+  public void note(Text note) {
     run.note(note);
   }
 
@@ -254,7 +255,10 @@ public final class Interpreter {
       case Event.FormAnswered answered -> forms.take(answered.answer(), attempts::answered);
       case Event.AlertResolved resolved -> gates.alertResolved(resolved.at());
       case Event.LeaveRequested leave ->
-          run.stop(RunState.ABORTED, "Left as it is: " + Run.cut(leave.reason(), 300), false);
+          run.stop(
+              RunState.ABORTED,
+              Text.of("left-as", Text.unkeyed(Run.cut(leave.reason(), 300))),
+              false);
       case Event.CancelRequested cancel -> {
         cancellation.asked(cancel.reason());
         resting = false;
@@ -299,11 +303,10 @@ public final class Interpreter {
               Kept.write(
                   StepBindings.evaluate(
                       run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
-      String message = run.dryRun.on() ? run.dryRun.summary() : "Every step is done.";
+      Text message = run.dryRun.on() ? run.dryRun.summary() : Text.of("every-step-done");
       run.end(RunState.DONE, message, false);
     } catch (RunbookException e) {
-      String why = e.error().id() + " the outputs have no value: " + e.getMessage();
-      run.end(RunState.FAILED, "Every step is done, but " + why, false);
+      run.end(RunState.FAILED, Text.of("every-step-done-but", e.error().id(), e.text()), false);
     }
   }
 

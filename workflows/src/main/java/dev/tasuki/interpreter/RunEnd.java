@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,19 +57,21 @@ final class RunEnd {
       step.lateTimer.ifPresent(run::dropTimer);
       step.dropHold();
     }
-    String message = run.ends.result(ending);
+    Text message = run.ends.result(ending);
     if (ending.leave()) {
       List<String> left = unwinder.changed();
-      message += left.isEmpty() ? " Nothing was changed." : " Left as is: " + left;
+      message =
+          left.isEmpty()
+              ? Text.of("run.nothing-changed", message)
+              : Text.of("left-as.2", message, left);
     }
-    run.memory.message = Run.cut(message, 1000);
-    run.memory.outcome = Optional.of(ending.outcome());
+    run.memory.end(ending.outcome(), Run.cut(message, 1000));
     run.memory.ended = Optional.of(run.now);
     locks.freeAll();
     run.orders.add(
         new RunOrder.Finish(
             ending.outcome(),
-            run.memory.message,
+            run.memory.message(),
             StepBindings.byName(run.memory.outputs.orElse(null)),
             unwinder.left()));
   }

@@ -8,7 +8,6 @@ import dev.tasuki.attempt.SwitchWait;
 import dev.tasuki.handler.InWorkflow;
 import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.FreezeRecord;
 import dev.tasuki.record.Person;
@@ -115,7 +114,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     List<String> lines = new ArrayList<>();
     board.paused().stream()
         .filter(pause -> !RestrictedIds.areIn(pause.name()))
-        .forEach(pause -> lines.add("- " + Sentences.in(pause.inWords(), messages.language())));
+        .forEach(pause -> lines.add("- " + pause.inWords().in(messages.language())));
     board.freezes().stream()
         .map(Signed::body)
         .forEach(

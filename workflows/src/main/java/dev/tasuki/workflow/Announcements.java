@@ -153,7 +153,7 @@ final class Announcements {
     var _ = child.executeAsync(Void.class, announcement(view.get())).exceptionally(_ -> null);
     RuntimeException failure = child.getExecution().getFailure();
     if (failure != null) {
-      interpreter.note(ChatNotes.FAILED + failure.getMessage());
+      interpreter.note(ChatNotes.failed(String.valueOf(failure.getMessage())));
     }
   }
 
@@ -226,7 +226,7 @@ final class Announcements {
       complete = announced.complete();
       announced.later().ifPresentOrElse(later -> waitForTurn(began, later.after()), this::told);
     } catch (ActivityFailure e) {
-      interpreter.note(ChatNotes.FAILED + why(e));
+      interpreter.note(ChatNotes.failed(why(e)));
       complete = false;
       behind = behind.or(() -> Optional.of(began));
       missed(began);

@@ -5,6 +5,7 @@ import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
@@ -79,7 +80,7 @@ final class ChildRuns {
                   (execution, failure) -> {
                     inbox.accept(
                         failure == null
-                            ? ended(order, new RunOutcome(RunState.RUNNING, "started"))
+                            ? ended(order, new RunOutcome(RunState.RUNNING, Text.EMPTY))
                             : failed(order, failure));
                     return true;
                   });
@@ -91,7 +92,7 @@ final class ChildRuns {
         order.id(),
         order.start().workflowId(),
         outcome.outcome(),
-        outcome.message(),
+        outcome.messageText(),
         new TreeMap<>(outcome.outputs()),
         outcome.left());
   }
@@ -101,13 +102,13 @@ final class ChildRuns {
       case ApplicationFailure reported when reported.getDetails().getSize() > 0 ->
           ended(order, reported.getDetails().get(0, RunOutcome.class));
       case CanceledFailure _ ->
-          ended(order, new RunOutcome(RunState.ABORTED, "cancelled; it has unwound itself"));
+          ended(order, new RunOutcome(RunState.ABORTED, Text.of("cancelled-unwound-itself")));
       case null, default ->
           new Event.Failed(
               order.id(),
               CallFailure.reported(
                   RunbookError.CHILD_FAILED,
-                  "it did not come to run, or was ended from outside: " + failure.getMessage()));
+                  Text.of("did-not-come", String.valueOf(failure.getMessage()))));
     };
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.Values;
@@ -23,7 +24,7 @@ final class Failures {
     if (thrown instanceof DataConverterException) {
       return new CallFailure(
           RunbookError.OUTCOME_UNKNOWN,
-          "answered with something that is no answer",
+          Text.of("answered-with-something"),
           false,
           true,
           Optional.empty(),
@@ -33,7 +34,7 @@ final class Failures {
       // Cancelled before the server heard of it.
       return new CallFailure(
           RunbookError.CANCELLED,
-          "cancelled before it was handed out",
+          Text.of("cancelled-before-handed"),
           true,
           false,
           Optional.empty(),
@@ -44,7 +45,7 @@ final class Failures {
       case ApplicationFailure reported ->
           new CallFailure(
               code(reported.getType()),
-              String.valueOf(reported.getOriginalMessage()),
+              message(reported),
               false,
               false,
               Optional.ofNullable(reported.getNextRetryDelay()),
@@ -55,9 +56,7 @@ final class Failures {
       case CanceledFailure _ ->
           new CallFailure(
               RunbookError.CANCELLED,
-              neverStarted
-                  ? "stopped when it was asked to"
-                  : "stopped in Temporal, not by the step itself",
+              Text.of(neverStarted ? "stopped-when-asked" : "stopped-temporal-not"),
               neverStarted,
               !neverStarted,
               Optional.empty(),
@@ -66,7 +65,7 @@ final class Failures {
       case DataConverterException unproven ->
           new CallFailure(
               RunbookError.OUTCOME_UNKNOWN,
-              String.valueOf(unproven.getMessage()),
+              Text.unkeyed(String.valueOf(unproven.getMessage())),
               false,
               true,
               Optional.empty(),
@@ -75,7 +74,7 @@ final class Failures {
       case null, default ->
           new CallFailure(
               RunbookError.OUTCOME_UNKNOWN,
-              "ended in a way that Temporal does not explain",
+              Text.of("ended-way-temporal"),
               neverStarted,
               !neverStarted,
               Optional.empty(),
@@ -85,7 +84,7 @@ final class Failures {
 
   /** Of a read that failed for good inside the activity of an earlier one. */
   static CallFailure of(FailureDetails reported) {
-    return CallFailure.refused(code(reported.code()), reported.message());
+    return CallFailure.refused(code(reported.code()), reported.messageText());
   }
 
   private static CallFailure timedOut(TimeoutFailure timeout, boolean neverStarted) {
@@ -93,7 +92,7 @@ final class Failures {
     if (timeout.getCause() instanceof ApplicationFailure last) {
       return new CallFailure(
           code(last.getType()),
-          String.valueOf(last.getOriginalMessage()),
+          message(last),
           false,
           true,
           Optional.empty(),
@@ -102,12 +101,18 @@ final class Failures {
     return new CallFailure(
         neverStarted ? RunbookError.NO_WORKER : RunbookError.OUTCOME_UNKNOWN,
         neverStarted
-            ? "no worker took it in time"
-            : "no answer came in time (" + timeout.getTimeoutType() + ")",
+            ? Text.of("no-worker-took-time")
+            : Text.of("run.no-answer-came", timeout.getTimeoutType()),
         neverStarted,
         !neverStarted,
         Optional.empty(),
         hint(timeout.getLastHeartbeatDetails()));
+  }
+
+  private static Text message(ApplicationFailure reported) {
+    return Text.beside(
+        String.valueOf(reported.getOriginalMessage()),
+        said(reported).map(FailureDetails::messageText).orElse(null));
   }
 
   /** Only of what rests on them. */

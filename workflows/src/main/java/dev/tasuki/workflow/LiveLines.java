@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import dev.tasuki.attempt.LiveLine;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
@@ -45,12 +46,14 @@ final class LiveLines {
       return view;
     }
     List<StepView> steps = new ArrayList<>();
-    String now = view.now();
+    Text now = view.nowText();
     for (StepView step : view.steps()) {
-      Optional<String> line =
-          Optional.ofNullable(lines.get(step.path())).filter(_ -> runs(step, step.path()));
+      Optional<Text> line =
+          Optional.ofNullable(lines.get(step.path()))
+              .filter(_ -> runs(step, step.path()))
+              .map(Text::unkeyed);
       steps.add(line.map(step::withDetail).orElse(step));
-      now = line.map(said -> step.title() + ": " + said).orElse(now);
+      now = line.map(said -> Text.join(": ", step.title(), said)).orElse(now);
     }
     return view.withProgress(now, steps);
   }

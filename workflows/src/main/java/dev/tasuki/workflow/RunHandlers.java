@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.interpreter.Interpreter;
 import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -100,9 +101,7 @@ final class RunHandlers implements RunOperations {
       }
     }
 
-    interpreter.note(
-        "A decision in the name of %s, sent while no worker answered, does not count: %s"
-            .formatted(body.person().name(), why));
+    interpreter.note(Text.of("decision-name-sent", body.person().name(), Text.unkeyed(why)));
     heard.accept(List.of());
   }
 
@@ -188,9 +187,7 @@ final class RunHandlers implements RunOperations {
         why = e.error().id() + ": " + e.getMessage();
       }
     }
-    interpreter.note(
-        "An order to pause or resume, in the name of %s, does not count: %s"
-            .formatted(order.body().person().name(), why));
+    interpreter.note(Text.of("order-pause-or", order.body().person().name(), Text.unkeyed(why)));
     heard.accept(List.of());
   }
 

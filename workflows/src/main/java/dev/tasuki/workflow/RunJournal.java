@@ -94,7 +94,7 @@ final class RunJournal {
     if (call.kind() == CallKind.CHANGE
         && failure.unknown()
         && call.input() instanceof ActionCall attempt) {
-      due.add(entries -> entries.lost(call.activity(), attempt, failure.message()));
+      due.add(entries -> entries.lost(call.activity(), attempt, failure.message().english()));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.tasuki.workflow;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
 import java.util.Collections;
 import java.util.List;
@@ -13,14 +15,19 @@ import java.util.TreeMap;
  * @param left paths of the changes that could be taken back and were not
  */
 public record RunOutcome(
-    RunState outcome, String message, SortedMap<String, Object> outputs, List<String> left) {
+    RunState outcome,
+    String message,
+    SortedMap<String, Object> outputs,
+    List<String> left,
+    @Beside Text messageText) {
   public RunOutcome {
+    messageText = Text.beside(message, messageText);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
     left = List.copyOf(left);
   }
 
   /** An end without outputs that leaves nothing. */
-  public RunOutcome(RunState outcome, String message) {
-    this(outcome, message, new TreeMap<>(), List.of());
+  public RunOutcome(RunState outcome, Text message) {
+    this(outcome, message.english(), new TreeMap<>(), List.of(), message);
   }
 }

@@ -18,7 +18,7 @@ import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunMarkdown;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.lock.LockWorkflow;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.signature.Verifier;
@@ -160,7 +160,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   /** What a worker does once before it polls: the first expression costs too long for a task. */
   public static void warmUp() {
-    var _ = Sentences.knows("Denied.");
+    var _ = Text.of("none", Text.unkeyed("Denied.")).in(Locale.JAPANESE);
     Expressions.test(
         new Expression("[1, 2].all(n, n < 3) && \"a\".matches(\"[a-z]\")"),
         new Bindings(new TreeMap<>()));
@@ -299,7 +299,11 @@ public final class RunbookWorkflow implements DynamicWorkflow {
           outcome =
               Optional.of(
                   new RunOutcome(
-                      finish.outcome(), finish.message(), finish.outputs(), finish.left()));
+                      finish.outcome(),
+                      finish.message().english(),
+                      finish.outputs(),
+                      finish.left(),
+                      finish.message()));
     }
   }
 
@@ -337,7 +341,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   new LockRequest(
                       key, fine.reference(), true, lock.asked(), Duration.ZERO, List.of()));
         } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-          fine.interpreter().note("The lock " + key + " was gone when it was given back.");
+          fine.interpreter().note(Text.of("lock-gone-when", key));
         }
       }
       case Started.Refused _ -> {}

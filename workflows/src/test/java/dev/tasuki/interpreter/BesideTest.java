@@ -15,6 +15,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -210,7 +211,7 @@ final class BesideTest {
     World world = World.of(timed).hangs("cordon").go();
     world.pass(Duration.ofMinutes(10));
     assertThat(world.cancelled).hasSize(1);
-    world.ends("cordon", CallFailure.reported(RunbookError.CANCELLED, "stopped"));
+    world.ends("cordon", CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")));
     world.heldAt("each", "retry", "undo", "abort").retry("each");
     world.hasRan("each.0/cordon", "each.0/cordon", "each.1/cordon").ended(RunState.DONE);
   }

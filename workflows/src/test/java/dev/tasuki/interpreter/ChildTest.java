@@ -142,7 +142,7 @@ final class ChildTest {
     assertThat(world.cancelled).isEmpty();
     assertThat(world.left).containsExactly(world.children.getFirst().start().workflowId());
     world.childEnds(RunState.ABORTED, new TreeMap<>(), "x").ended(RunState.ABORTED);
-    assertThat(world.finish().message()).contains("sub/x");
+    assertThat(world.finish().message().english()).contains("sub/x");
   }
 
   @Test

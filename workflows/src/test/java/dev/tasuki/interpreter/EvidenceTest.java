@@ -174,7 +174,7 @@ final class EvidenceTest {
             SampleRunbooks.of().actions());
     World world = World.of(runbook).says("look", "nodes", List.of("n1")).go();
     world.hasRan("a").ended(RunState.FAILED);
-    assertThat(world.finish().message())
+    assertThat(world.finish().message().english())
         .contains(RunbookError.EXPRESSION_INVALID.id() + " the outputs have no value");
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.PageRequest;
 import dev.tasuki.attempt.Paged;
 import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.BreakGlass;
 import dev.tasuki.record.BrokenGate;
@@ -187,7 +188,9 @@ final class PatienceTest {
             .go();
     world.send(broken(world, BREAKER, "fire")).hasRan("drain");
     assertThat(world.view().ended()).isEmpty();
-    world.ends(ActivityNames.REVIEW, CallFailure.reported(RunbookError.TEMPORAL_UNREACHABLE, "no"));
+    world.ends(
+        ActivityNames.REVIEW,
+        CallFailure.reported(RunbookError.TEMPORAL_UNREACHABLE, Text.unkeyed("no")));
     world.ended(RunState.DONE);
     assertThat(world.view().notes()).anyMatch(note -> note.contains("ask for it by hand"));
   }

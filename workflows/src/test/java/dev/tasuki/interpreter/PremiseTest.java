@@ -45,7 +45,7 @@ final class PremiseTest {
   void nobodyIsAskedOnceTheReasonIsGone() {
     World world = World.of(REPLACE).says("look", "ok", false).go();
     world.hasRan().ended(RunState.NO_ACTION);
-    assertThat(world.finish().message()).contains("the fleet is too small");
+    assertThat(world.finish().message().english()).contains("the fleet is too small");
     assertThat(world.view().steps()).noneMatch(step -> step.detail().contains("being prepared"));
     assertThat(world.made).extracting(RunOrder.Call::kind).doesNotContain(CallKind.LOOK);
   }

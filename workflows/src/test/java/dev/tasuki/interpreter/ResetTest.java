@@ -11,6 +11,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Verdict;
@@ -176,7 +177,7 @@ final class ResetTest {
             .setBack("uncordon", RESET)
             .go()
             .abort("", true)
-            .ends("mail", CallFailure.reported(RunbookError.CANCELLED, "stopped"))
+            .ends("mail", CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")))
             .pass(SETTLE);
     world.heldAt("cordon/undo/back", "done", "retry", "abort");
     world.retry("cordon/undo/back").ended(RunState.ABORTED);

@@ -18,6 +18,7 @@ import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.RunOrder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Target;
 import java.time.Duration;
@@ -100,12 +101,12 @@ abstract class ScriptedCalls<W> {
   }
 
   W fails(String activity, RunbookError code, String message) {
-    return reply(activity, new Reply.Fails(CallFailure.reported(code, message)));
+    return reply(activity, new Reply.Fails(CallFailure.reported(code, Text.unkeyed(message))));
   }
 
   /** The hand, or its target, refuses it: nothing was changed. */
   W refuses(String activity, RunbookError code, String message) {
-    return reply(activity, new Reply.Fails(CallFailure.refused(code, message)));
+    return reply(activity, new Reply.Fails(CallFailure.refused(code, Text.unkeyed(message))));
   }
 
   W throttled(String activity, Duration delay) {
@@ -198,6 +199,6 @@ abstract class ScriptedCalls<W> {
   }
 
   static Copy<CallFailure> failure(RunbookError code, String message) {
-    return Copy.of(CallFailure.reported(code, message));
+    return Copy.of(CallFailure.reported(code, Text.unkeyed(message)));
   }
 }

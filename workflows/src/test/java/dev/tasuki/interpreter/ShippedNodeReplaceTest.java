@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.json.Json;
 import dev.tasuki.library.Library;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
@@ -189,7 +190,9 @@ final class ShippedNodeReplaceTest {
             .abort("", true)
             .hasRan("cordon", "drain");
     world
-        .ends("kubernetes.drain-node", CallFailure.reported(RunbookError.CANCELLED, "stopped"))
+        .ends(
+            "kubernetes.drain-node",
+            CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")))
         .hasRan("cordon", "drain", "cordon/undo")
         .ended(RunState.ABORTED);
   }

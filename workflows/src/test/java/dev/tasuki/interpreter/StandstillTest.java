@@ -10,6 +10,7 @@ import dev.tasuki.attempt.SwitchWait;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
@@ -129,7 +130,7 @@ final class StandstillTest {
   void anUndoWaitsTooAndSaysSo() {
     World world = World.of(A, B).hangs("drain").go();
     world.switchedOff("uncordon", BEFORE).abort("", true);
-    world.ends("drain", CallFailure.reported(RunbookError.CANCELLED, "stopped"));
+    world.ends("drain", CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")));
     assertThat(world.view().state()).isEqualTo(RunState.PAUSED);
     assertThat(world.view().now()).endsWith("What was done is undone then");
     world.lifted().hasRan("a", "b", "a/undo", "a/undo").ended(RunState.ABORTED);

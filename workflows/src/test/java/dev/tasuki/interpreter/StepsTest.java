@@ -18,6 +18,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.views.RunExcerpt;
 import dev.tasuki.interpreter.views.RunMarkdown;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.WayOn;
@@ -225,7 +226,7 @@ final class StepsTest {
             .go()
             .pass(Duration.ofMinutes(10));
     assertThat(world.cancelled).hasSize(1);
-    world.ends("tokened", CallFailure.reported(RunbookError.CANCELLED, "stopped"));
+    world.ends("tokened", CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped")));
     world.heldAt("act", "retry", "undo", "abort");
     world.retry("act").hasRan("cordon", "t", "t").ended(RunState.DONE);
   }

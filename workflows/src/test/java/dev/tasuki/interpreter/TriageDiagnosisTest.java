@@ -16,6 +16,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
@@ -62,7 +63,7 @@ final class TriageDiagnosisTest {
     for (RunOrder order : machine.handle(new Event.Started(semantics), World.BEGIN)) {
       if (order instanceof RunOrder.Call call) {
         CallFailure gone =
-            CallFailure.refused(RunbookError.TARGET_NOT_FOUND, "there is no coredns");
+            CallFailure.refused(RunbookError.TARGET_NOT_FOUND, Text.unkeyed("there is no coredns"));
         var _ = machine.handle(new Event.Failed(call.id(), gone), World.BEGIN);
       }
     }

@@ -18,6 +18,7 @@ import dev.tasuki.definition.FinishOutcome;
 import dev.tasuki.definition.OnFailure;
 import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.RunState;
@@ -224,7 +225,9 @@ final class UndoTest {
     assertThat(world.cancelled).hasSize(1);
     assertThat(world.view().state()).isEqualTo(RunState.UNDOING);
     world
-        .ends("drain", CallFailure.reported(RunbookError.CANCELLED, "stopped before pod 3"))
+        .ends(
+            "drain",
+            CallFailure.reported(RunbookError.CANCELLED, Text.unkeyed("stopped before pod 3")))
         .hasRan("a", "drain", "a/undo")
         .ended(RunState.ABORTED)
         .state("b", StepState.NOT_RUN);

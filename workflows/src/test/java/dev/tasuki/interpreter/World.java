@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -201,7 +202,12 @@ final class World extends Seen<World> {
     RunOrder.StartChild child = children.getLast();
     return after(
         new Event.ChildEnded(
-            child.id(), child.start().workflowId(), outcome, "so", outputs, List.of(left)));
+            child.id(),
+            child.start().workflowId(),
+            outcome,
+            Text.literal("so"),
+            outputs,
+            List.of(left)));
   }
 
   RunOrder.Finish finish() {

@@ -11,7 +11,6 @@ import dev.tasuki.record.Signed;
 import dev.tasuki.record.SwitchRecord;
 import dev.tasuki.record.SwitchScope;
 import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.switchboard.Pause;
 import dev.tasuki.switchboard.Switchboard;
 import dev.tasuki.workflow.InProcessTemporal;
 import dev.tasuki.workflow.TestStubs;
@@ -138,7 +137,7 @@ final class SwitchesOfNamespaceTest {
   }
 
   private List<String> paused() {
-    return board().paused().stream().map(Pause::inWords).toList();
+    return board().paused().stream().map(pause -> pause.inWords().english()).toList();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.FailureDetails;
 import dev.tasuki.interpreter.SampleRunbooks;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.RunState;
@@ -45,7 +46,7 @@ final class LostAnswerTest extends OnTestServer {
   private static FailureDetails details() {
     return new FailureDetails(
         RunbookError.OUTCOME_UNKNOWN.id(),
-        "the connection was cut",
+        Text.unkeyed("the connection was cut"),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

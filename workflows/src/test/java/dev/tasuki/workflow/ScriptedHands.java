@@ -18,6 +18,7 @@ import dev.tasuki.attempt.NextAnswer;
 import dev.tasuki.attempt.NextRead;
 import dev.tasuki.attempt.TargetRequest;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Target;
 import io.temporal.activity.Activity;
@@ -166,7 +167,7 @@ final class ScriptedHands implements DynamicActivity {
                 read.step(),
                 new FailureDetails(
                     code.id(),
-                    "it said so",
+                    Text.unkeyed("it said so"),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty())));

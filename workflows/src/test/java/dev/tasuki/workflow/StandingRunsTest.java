@@ -12,6 +12,7 @@ import dev.tasuki.attempt.Frozen;
 import dev.tasuki.attempt.Standstill;
 import dev.tasuki.interpreter.SampleRunbooks;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Answer;
@@ -98,7 +99,7 @@ final class StandingRunsTest extends OnTestServer {
         RunbookError.FROZEN,
         new FailureDetails(
             RunbookError.FROZEN.id(),
-            "year-end",
+            Text.unkeyed("year-end"),
             Optional.empty(),
             Optional.empty(),
             Optional.of(frozen)));

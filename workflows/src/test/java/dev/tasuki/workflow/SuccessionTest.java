@@ -3,6 +3,7 @@ package dev.tasuki.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.message.Text;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,7 +25,7 @@ class SuccessionTest {
   @CsvSource({"19, false", "20, true"})
   void aHeavyRunThatWasPutOffGoesOnOnceItsHistoryIsFull(long mib, boolean due) {
     RunMemory heavy = memory(3);
-    heavy.message = "x".repeat(1_000_000);
+    heavy.addNote(Text.unkeyed("x".repeat(1_000_000)));
     Continuations succession = new Continuations();
     assertThat(succession.due(500, 5 << 20, heavy, false)).isFalse();
     assertThat(succession.due(900, mib << 20, heavy, false)).isEqualTo(due);

@@ -28,7 +28,7 @@ final class Observation {
     troubles.addAll(more);
     return new Observed(
         view,
-        view.map(Observation::message).orElse(""),
+        view.map(run -> run.result().english()).orElse(""),
         paths(done, StepPath.Role.BODY, true),
         undone(done, view),
         done.stream()
@@ -80,10 +80,5 @@ final class Observation {
         .filter(change -> change.undo() == state)
         .map(RunView.Change::path)
         .toList();
-  }
-
-  private static String message(RunView view) {
-    String prefix = view.state().word() + ": ";
-    return view.now().startsWith(prefix) ? view.now().substring(prefix.length()) : view.now();
   }
 }

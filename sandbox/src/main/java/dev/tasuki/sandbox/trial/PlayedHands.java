@@ -19,6 +19,7 @@ import dev.tasuki.given.GivenInputs;
 import dev.tasuki.json.Json;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -284,7 +285,7 @@ final class PlayedHands implements DynamicActivity {
   /** A test that has an action fail has it refused: nothing was changed. */
   private static FailureDetails refusal(RunbookError code, String message) {
     return new FailureDetails(
-            code.id(), message, Optional.empty(), Optional.empty(), Optional.empty())
+            code.id(), Text.unkeyed(message), Optional.empty(), Optional.empty(), Optional.empty())
         .after(List.of(), new TreeMap<>(), code.category().definite());
   }
 

@@ -105,7 +105,10 @@ final class TroublePlay {
             "diagnosis",
             run.state().good() && changes().isEmpty(),
             Integer.toString(changes().size()));
-        audience.tell("finding", TerminalText.line(run.now().replaceFirst("^done: ", "")));
+        audience.tell(
+            "finding",
+            TerminalText.line(
+                (run.state() == RunState.DONE ? run.result() : run.nowText()).english()));
         if (run.state().good()) {
           run = execute(run);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.Announcement;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.RunView.Answered;
@@ -233,7 +234,9 @@ class CallsForPeopleTest {
             new TreeMap<>(),
             effects,
             "uncordon",
-            "full");
+            "full",
+            List.of(),
+            Text.EMPTY);
     RunView view = Views.asking(now, "Replace n1?", 1);
     view =
         Views.replacing(

@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +45,9 @@ class LongAndMarkedTextTest {
         new TreeMap<>(),
         List.of(effect),
         undo,
-        "full");
+        "full",
+        List.of(),
+        Text.EMPTY);
   }
 
   private void asked(List<RunView.PlannedStep> steps, String... seen) throws Exception {
@@ -98,7 +101,9 @@ class LongAndMarkedTextTest {
             new TreeMap<>(),
             effects,
             sign.repeat(5_000),
-            "full");
+            "full",
+            List.of(),
+            Text.EMPTY);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
           Views.asking(now, Views.question(now, sign.repeat(1_000), List.of(step))),
@@ -113,7 +118,16 @@ class LongAndMarkedTextTest {
 
   private static RunView.PlannedStep doing(String action, String risk, String... effects) {
     return new RunView.PlannedStep(
-        action, action, risk, new TreeMap<>(), new TreeMap<>(), List.of(effects), "none", "full");
+        action,
+        action,
+        risk,
+        new TreeMap<>(),
+        new TreeMap<>(),
+        List.of(effects),
+        "none",
+        "full",
+        List.of(),
+        Text.EMPTY);
   }
 
   @Test

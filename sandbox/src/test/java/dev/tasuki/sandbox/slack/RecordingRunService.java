@@ -13,6 +13,7 @@ import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.library.Library;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
@@ -73,7 +74,8 @@ final class RecordingRunService implements RunService {
                 "kubernetes.drain-node",
                 "disruptive",
                 Optional.empty(),
-                "none")),
+                "none",
+                Text.EMPTY)),
         List.of(),
         List.of(),
         List.of());

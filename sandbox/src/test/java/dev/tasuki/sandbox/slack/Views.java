@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.slack;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
@@ -48,7 +49,8 @@ final class Views {
                         "",
                         1,
                         Optional.empty(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        Text.EMPTY))
             .toList());
     return Json.convert(json, RunView.class);
   }
@@ -108,7 +110,9 @@ final class Views {
                         new TreeMap<>(Map.of("uid", "7d0a")),
                         List.of("evicts 7 pods " + ask),
                         "uncordon",
-                        "full"))
+                        "full",
+                        List.of(),
+                        Text.EMPTY))
             .toList();
     return question(asked, ask, planned);
   }
@@ -130,6 +134,8 @@ final class Views {
         false,
         "",
         List.of(),
+        List.of(),
+        List.of(),
         List.of());
   }
 
@@ -143,7 +149,13 @@ final class Views {
             "TSK402",
             unknown,
             List.of("retry", "skip", "abort"),
-            started);
+            started,
+            "",
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            false,
+            Text.EMPTY);
     return with(started, RunState.HELD, "held", List.of(held), List.of());
   }
 
@@ -162,7 +174,8 @@ final class Views {
             List.of(),
             List.of(),
             started,
-            Optional.empty());
+            Optional.empty(),
+            Text.EMPTY);
     return with(started, RunState.WAITING, "waits", List.of(), List.of(form));
   }
 
@@ -191,7 +204,9 @@ final class Views {
                         new TreeMap<>(),
                         List.of("effect of " + risk),
                         "none",
-                        "full"))
+                        "full",
+                        List.of(),
+                        Text.EMPTY))
             .toList();
     return question(asked, "Go?", steps);
   }
@@ -237,7 +252,8 @@ final class Views {
                 "",
                 1,
                 Optional.empty(),
-                Optional.empty())),
+                Optional.empty(),
+                Text.EMPTY)),
         List.of(),
         List.of(),
         List.of(),
@@ -245,6 +261,10 @@ final class Views {
         List.of(),
         new TreeMap<>(),
         Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Text.EMPTY,
+        Text.EMPTY,
         List.of());
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.api.ApiProblem;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.run.Decisions;
@@ -27,7 +28,7 @@ final class HttpProblems {
   }
 
   static MutableHttpResponse<ApiProblem> of(
-      HttpStatus status, RunbookError error, String detail, List<String> differences) {
+      HttpStatus status, RunbookError error, String detail, List<Text> differences) {
     MutableHttpResponse<ApiProblem> response = HttpResponse.status(status);
     if (status == HttpStatus.SERVICE_UNAVAILABLE) {
       response.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
@@ -44,6 +45,7 @@ final class HttpProblems {
                 status.getCode(),
                 detail,
                 error.id(),
+                Text.inEnglish(differences),
                 differences));
   }
 

@@ -5,7 +5,7 @@ import dev.tasuki.api.ReadinessReport.Obstacle;
 import dev.tasuki.attempt.RightsRequest;
 import dev.tasuki.interpreter.context.DryRun;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import dev.tasuki.starter.text.Bounded;
 import java.util.ArrayList;
@@ -27,25 +27,25 @@ record ReadinessText(Messages texts) {
   /** What went wrong in a run that has got as far as it can. */
   Optional<String> ofRun(RunView view) {
     if (!view.held().isEmpty()) {
-      return Optional.of(atStep(view.held().getFirst().path(), view.held().getFirst().why()));
+      return Optional.of(atStep(view.held().getFirst().path(), view.held().getFirst().whyText()));
     }
     if (view.state().ended() && !view.state().good()) {
       return Optional.of(
-          Sentences.wrong(view.wrong().isEmpty() ? view.now() : view.wrong(), texts.language()));
+          (view.wrong().isEmpty() ? view.nowText() : view.wrongText()).in(texts.language()));
     }
     // A dry run goes on after this, and a real one would not.
     return view.steps().stream()
-        .filter(step -> step.detail().contains(DryRun.UNPREPARED))
+        .filter(step -> DryRun.couldNotAsk(step.detailText()))
         .findFirst()
-        .map(step -> atStep(step.path(), step.detail()));
+        .map(step -> atStep(step.path(), step.detailText()));
   }
 
-  private String atStep(String path, String what) {
-    return path + ": " + Sentences.in(what, texts.language());
+  private String atStep(String path, Text what) {
+    return path + ": " + what.in(texts.language());
   }
 
   String late(RunView view) {
-    return texts.text("run.late", Sentences.in(view.now(), texts.language()));
+    return texts.text("run.late", view.nowText().in(texts.language()));
   }
 
   /** One line for each reason, with all that it hinders. */

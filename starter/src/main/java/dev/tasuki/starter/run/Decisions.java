@@ -6,6 +6,7 @@ import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.api.ReviewRequest;
 import dev.tasuki.configuration.Verb;
 import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -190,8 +191,9 @@ public final class Decisions {
   }
 
   /** The lines in which the answered question differs from the open one; empty for any other. */
-  public static List<String> differences(RunbookException refusal) {
-    return TemporalFailures.differences(refusal);
+  public static List<Text> differences(RunbookException refusal) {
+    return Text.beside(
+        TemporalFailures.differences(refusal), refusal.text().parts().stream().skip(1).toList());
   }
 
   private Answer send(Person person, String run, DecisionRequest request) {
@@ -276,14 +278,15 @@ public final class Decisions {
   }
 
   private static RunbookException changed(String what, Question open) {
-    List<String> lines = new ArrayList<>();
-    lines.add(what);
-    lines.add("open now: revision " + open.revision() + ", digest " + open.digest());
-    lines.add("asks: " + Bounded.line(open.ask(), 300));
-    lines.addAll(ShortList.of(open.steps().stream().map(Decisions::line).toList(), 20));
-    ShortList.of(open.differences(), 20)
-        .forEach(difference -> lines.add(Bounded.line(difference, 300)));
-    return new RunbookException(RunbookError.QUESTION_CHANGED, String.join("\n- ", lines));
+    List<Text> lines = new ArrayList<>(List.of(Text.unkeyed(what)));
+    lines.add(Text.of("open-now-revision", open.revision(), open.digest()));
+    lines.add(Text.of("request.asks", Bounded.line(open.ask(), 300)));
+    lines.addAll(
+        ShortList.ofTexts(
+            open.steps().stream().map(Decisions::line).map(Text::literal).toList(), 20));
+    ShortList.ofTexts(open.differenceTexts(), 20)
+        .forEach(line -> lines.add(line.oneLine().cut(300)));
+    return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n- ", lines));
   }
 
   private static String line(PlannedStep step) {

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.run.CleanUp;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -25,6 +26,11 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
 
   RunView ended(RunState state, Instant at, String how) {
     List<Change> changes = last.changes().stream().map(this::change).toList();
+    Text wrong = wrong(Text.unkeyed(how), changes);
+    Text now = Text.of("now.ended", state.word(), Text.unkeyed(how));
+    List<Text> notes =
+        Stream.concat(journal.notes().stream().map(Text::unkeyed), last.noteTexts().stream())
+            .toList();
     return new RunView(
         last.id(),
         last.firstRunId(),
@@ -40,20 +46,24 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         last.started(),
         Optional.of(at),
         state,
-        wrong(how, changes),
+        wrong.english(),
         changes,
-        state.word() + ": " + how,
+        now.english(),
         List.of(),
         List.of(),
         last.steps().stream().map(step -> step(step, at)).toList(),
-        Stream.concat(journal.notes().stream(), last.notes().stream()).toList(),
+        Text.inEnglish(notes),
         List.of(),
         List.of(),
         last.evidence(),
         last.proposals(),
         last.outputs(),
         last.bundle(),
-        last.answers());
+        last.answers(),
+        Optional.empty(),
+        wrong,
+        now,
+        notes);
   }
 
   /** An undo that was cut short counts as failed: somebody has to finish it. */
@@ -69,21 +79,19 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.cleanUp());
   }
 
-  private String wrong(String how, List<Change> changes) {
+  private Text wrong(Text how, List<Change> changes) {
     List<Change> left =
         changes.stream()
             .filter(change -> change.undo() != UndoState.UNDONE)
             .filter(change -> change.cleanUp().filter(CleanUp::done).isEmpty())
             .toList();
-    List<String> parts = new ArrayList<>(List.of(how));
-    paths(left, true).map("Left changed, and not undone: %s"::formatted).ifPresent(parts::add);
-    paths(left, false)
-        .map("Not known whether it happened, so check the target: %s"::formatted)
-        .ifPresent(parts::add);
+    List<Text> parts = new ArrayList<>(List.of(how));
+    paths(left, true).ifPresent(paths -> parts.add(Text.of("left", paths)));
+    paths(left, false).ifPresent(paths -> parts.add(Text.of("unknown", paths)));
     if (!last.wrong().isEmpty()) {
-      parts.add(last.wrong());
+      parts.add(last.wrongText());
     }
-    return String.join(" · ", parts);
+    return Text.join(" · ", parts);
   }
 
   private static Optional<String> paths(List<Change> changes, boolean certain) {
@@ -97,6 +105,7 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
   private StepView step(StepView step, Instant at) {
     StepState state = state(step);
     boolean cutShort = step.state() == StepState.RUNNING || step.state() == StepState.WAITING;
+    Text detail = cutShort && !step.kind().equals("run") ? Text.EMPTY : step.detailText();
     return new StepView(
         step.path(),
         step.depth(),
@@ -104,10 +113,11 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         step.title(),
         step.action(),
         state,
-        cutShort && !step.kind().equals("run") ? "" : step.detail(),
+        detail.english(),
         step.attempts(),
         step.started(),
-        step.ended().or(() -> step.started().map(_ -> at)));
+        step.ended().or(() -> step.started().map(_ -> at)),
+        detail);
   }
 
   private StepState state(StepView step) {

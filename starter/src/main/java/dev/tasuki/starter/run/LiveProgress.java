@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
@@ -25,15 +26,15 @@ final class LiveProgress {
   /** The view, with that line on the step that runs; as it was if no attempt has said anything. */
   static RunView in(RunView view, List<PendingActivityInfo> pending, DataConverter data) {
     List<StepView> steps = new ArrayList<>(view.steps());
-    String now = view.now();
+    Text now = view.nowText();
     for (PendingActivityInfo activity : pending) {
-      Optional<String> line = line(activity, data);
+      Optional<Text> line = line(activity, data).map(Text::unkeyed);
       for (int i = 0; line.isPresent() && i < steps.size(); i++) {
         StepView step = steps.get(i);
         if (step.state() == StepState.RUNNING
             && step.action().equals(activity.getActivityType().getName())) {
           steps.set(i, step.withDetail(line.get()));
-          now = step.title() + ": " + line.get();
+          now = Text.join(": ", step.title(), line.get());
         }
       }
     }

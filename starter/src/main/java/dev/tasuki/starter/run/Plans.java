@@ -9,6 +9,7 @@ import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Undo;
 import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.parameter.ParameterValues;
@@ -103,27 +104,30 @@ final class Plans {
   }
 
   private Change change(PlacedStep placed, Step.Action action, ActionFacts facts) {
+    Text undo = undo(action, facts);
     return new Change(
         action.name(),
         action.head().title().map(this::shown).or(action::awsOperation).orElse(""),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
         placed.gated().flatMap(gated -> gated.step().gate()).map(Gate::ask).map(this::shown),
-        undo(action, facts));
+        undo.english(),
+        undo);
   }
 
-  private String undo(Step.Action action, ActionFacts facts) {
+  private Text undo(Step.Action action, ActionFacts facts) {
     if (action.undo().isPresent()) {
       return switch (action.undo().get()) {
-        case Undo.None none -> "none: " + Bounded.line(none.why(), LONGEST);
+        case Undo.None none -> Text.of("none", Bounded.line(none.why(), LONGEST));
         case Undo.BySteps steps ->
-            String.join(", ", steps.steps().stream().map(Step::name).toList());
+            Text.literal(String.join(", ", steps.steps().stream().map(Step::name).toList()));
       };
     }
     return switch (facts.inverse()) {
-      case Inverse.ByAction inverse -> inverse.action();
-      case Inverse.NotNeeded reason -> "none: " + Bounded.line(reason.why(), LONGEST);
-      case Inverse.Unknown _ -> "none";
+      case Inverse.ByAction inverse -> Text.literal(inverse.action());
+      case Inverse.NotNeeded reason ->
+          Text.of("none", Text.unkeyed(Bounded.line(reason.why(), LONGEST)));
+      case Inverse.Unknown _ -> Text.of("none.2");
     };
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.lock.LockClaim;
 import dev.tasuki.lock.LockMemo;
 import dev.tasuki.lock.LockState;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -123,20 +124,21 @@ public final class RunLocks {
     return new LockSummary(
         state.key(),
         state.holder().map(holder -> standing(holder, now(holder.run().workflowId()))),
-        state.sharers().stream().map(claim -> standing(claim, "")).toList(),
-        state.queue().stream().map(claim -> standing(claim, "")).toList(),
+        state.sharers().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
+        state.queue().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
         state.settled());
   }
 
-  private static Standing standing(LockClaim claim, String now) {
-    return new Standing(claim.run().workflowId(), claim.run().runbook(), claim.since(), now);
+  private static Standing standing(LockClaim claim, Text now) {
+    return new Standing(
+        claim.run().workflowId(), claim.run().runbook(), claim.since(), now.english(), now);
   }
 
-  private String now(String run) {
+  private Text now(String run) {
     try {
-      return Bounded.line(temporal.view(run).now(), NOW);
+      return temporal.view(run).nowText().oneLine().cut(NOW);
     } catch (RunbookException e) {
-      return e.error().id() + ": " + Bounded.line(String.valueOf(e.getMessage()), NOW);
+      return Text.join(": ", e.error().id(), e.text().oneLine().cut(NOW));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.coordination.IncidentRegister;
 import dev.tasuki.incident.RestrictedIds;
 import dev.tasuki.json.Json;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -113,7 +114,8 @@ public final class RunViewers {
       Answer answer = order.get();
       return new Answer(answer.counted(), text(person, answer.message()));
     } catch (RunbookException e) {
-      throw new RunbookException(e.error(), text(person, String.valueOf(e.getMessage())), e);
+      String shown = text(person, e.text().english());
+      throw shown.equals(e.text().english()) ? e : new RunbookException(e.error(), shown, e);
     }
   }
 
@@ -153,8 +155,8 @@ public final class RunViewers {
     UnaryOperator<Standing> shown =
         one ->
             mayView(person, one.run())
-                ? new Standing(one.run(), one.runbook(), one.since(), text(person, one.now()))
-                : new Standing(HIDDEN, HIDDEN, one.since(), "");
+                ? Json.read(text(person, Json.write(one)), Standing.class)
+                : new Standing(HIDDEN, HIDDEN, one.since(), "", Text.EMPTY);
     return all.stream()
         .map(
             lock ->

@@ -628,6 +628,7 @@ components:
         detail: { type: string }
         code: { type: string, pattern: "^TSK[0-9]{3}$" }
         differences: { type: array, description: "What differs between the approval request that was answered and the open one.", items: { type: string } }
+        differenceTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     RunState: { type: string, enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted, terminated, timed-out] }
     SwitchRequest:
       type: object
@@ -768,6 +769,7 @@ components:
               risk: { type: string }
               gate: { type: string, description: "The approval request that comes before it." }
               undo: { type: string }
+              undoText: { $ref: "#/components/schemas/Text" }
         steps:
           type: array
           description: "Everything that may run, as far as it is known, in the order of the file."
@@ -873,6 +875,9 @@ components:
             run: { type: string }
             shortened: { type: array, items: { type: string }, description: "Durations that hold only for this diagnosis. To execute it, leave out the parameters with these values." }
         answers: { type: array, items: { type: object, additionalProperties: true } }
+        wrongText: { $ref: "#/components/schemas/Text" }
+        nowText: { $ref: "#/components/schemas/Text" }
+        noteTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -906,6 +911,7 @@ components:
         confirm: { type: string }
         asides: { type: array, items: { type: object, additionalProperties: true } }
         excluded: { type: array, items: { type: object, additionalProperties: true } }
+        differenceTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     HeldStep:
       type: object
       required: [path, revision, why, code, unknown, ways, since, action, input, changeable, needed, proof]
@@ -922,6 +928,7 @@ components:
         changeable: { type: array, items: { type: string } }
         needed: { type: array, items: { type: string } }
         proof: { type: boolean }
+        whyText: { $ref: "#/components/schemas/Text" }
     RunStep:
       type: object
       required: [path, depth, kind, title, action, state, detail, attempts]
@@ -936,6 +943,7 @@ components:
         attempts: { type: integer }
         started: { type: string, format: date-time }
         ended: { type: string, format: date-time }
+        detailText: { $ref: "#/components/schemas/Text" }
     RunStateChange:
       type: object
       description: "The body of a call-back, signed as Standard Webhooks says. The state is a RunState."
@@ -1244,6 +1252,7 @@ components:
         runbook: { type: string }
         since: { type: string, format: date-time }
         now: { type: string, description: "What the holder does or waits for." }
+        nowText: { $ref: "#/components/schemas/Text" }
     Breaker:
       type: object
       properties:

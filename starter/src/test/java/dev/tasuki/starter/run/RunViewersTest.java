@@ -10,6 +10,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.Journal;
 import dev.tasuki.json.Json;
 import dev.tasuki.lock.LockWorkflow;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -93,7 +94,8 @@ final class RunViewersTest {
 
   @Test
   void whatTheHolderOfALockWaitsForNamesNoHiddenRun() {
-    Standing holder = new Standing(OWN, "node-replace", Instant.EPOCH, "held by " + OTHER);
+    Standing holder =
+        new Standing(OWN, "node-replace", Instant.EPOCH, "held by " + OTHER, Text.EMPTY);
     LockSummary lock =
         new LockSummary("prod-a/n1", Optional.of(holder), List.of(), List.of(), Optional.empty());
     assertThat(viewers.locks(DAI, List.of(lock)).getFirst().holder())
@@ -134,6 +136,10 @@ final class RunViewersTest {
             List.of(),
             new TreeMap<>(),
             Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Text.EMPTY,
+            Text.EMPTY,
             List.of());
     assertThat(viewers.view(DAI, view).toString()).contains(OWN, "held by -").doesNotContain(OTHER);
   }

@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunView;
@@ -41,7 +42,11 @@ final class ActionResults {
     step.reset = Optional.empty();
     step.code = Optional.empty();
     if (answer.flaw().isPresent()) {
-      run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flaw().get(), StepState.FAILED);
+      run.ends.fail(
+          node,
+          RunbookError.EXPRESSION_INVALID,
+          Text.unkeyed(answer.flaw().get()),
+          StepState.FAILED);
       return;
     }
     try {
@@ -80,7 +85,7 @@ final class ActionResults {
       step.output = Optional.of(new TreeMap<>());
     }
     // Not "it was so already": a drain that budgets blocked has changed nothing either.
-    run.over(node, StepState.DONE, nothing ? "this step changed nothing" : "");
+    run.over(node, StepState.DONE, nothing ? Text.of("run.unchanged") : Text.EMPTY);
   }
 
   private void seal(Node node, StepMemory step) {
@@ -143,9 +148,10 @@ final class ActionResults {
       if (run.dryRun.begun()) {
         run.dryRun.waived(
             node,
-            "looked once; would wait %s at most until %s"
-                .formatted(
-                    ValueText.of(run.duration(node, until.within())), until.condition().text()));
+            Text.of(
+                "looked-once-would",
+                ValueText.of(run.duration(node, until.within())),
+                until.condition().text()));
         return;
       }
       Object result = run.scope.results().of(node).orElseThrow();
@@ -171,14 +177,14 @@ final class ActionResults {
           return;
         }
         pause = missing.compareTo(pause) < 0 ? missing : pause;
-        step.detail = "holds since " + since + "; must hold for " + ValueText.of(stable);
+        step.say(Text.of("holds-since-must", since, ValueText.of(stable)));
       } else {
         step.holdsSince = Optional.empty();
-        step.detail = "not yet: " + Run.cut(until.condition().text(), 200);
+        step.say(Text.of("run.not-yet", Run.cut(until.condition().text(), 200)));
       }
       Duration left = Duration.between(run.now, step.deadline.orElseThrow());
       if (left.compareTo(Duration.ofSeconds(1)) < 0) {
-        run.ends.late(node, until.condition().text());
+        run.ends.late(node, Text.literal(until.condition().text()));
         return;
       }
       pause = pause.compareTo(left) < 0 ? pause : left;

@@ -18,6 +18,7 @@ import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -61,7 +62,7 @@ final class Actions {
         if (node.gatekeeper().isPresent()) {
           if (gates.confirmInputs(node)) {
             step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
-            step.detail = "looks whether all is still as it was approved";
+            step.say(Text.of("looks-whether-all"));
           }
           return;
         }
@@ -95,7 +96,7 @@ final class Actions {
         node,
         Hold.Kind.MAX_DURATION,
         RunbookError.STEP_LATE,
-        "The run has used up its " + ValueText.of(longest) + "; retry gives it as much again.",
+        Text.of("run.time", ValueText.of(longest)),
         false);
     return true;
   }
@@ -106,7 +107,7 @@ final class Actions {
       return;
     }
     if (gates.confirmFacts(node, look)) {
-      run.step(node).detail = "";
+      run.step(node).say(Text.EMPTY);
       start(node);
     }
   }
@@ -141,7 +142,7 @@ final class Actions {
       left = facts.total();
     }
     if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.attempts > 0) {
-      run.ends.late(node, "");
+      run.ends.late(node, Text.EMPTY);
       return;
     }
     if (changes && !node.aside() && locks.missing(node)) {

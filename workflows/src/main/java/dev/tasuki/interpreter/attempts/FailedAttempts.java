@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.StepState;
@@ -88,10 +89,7 @@ final class FailedAttempts {
     failure.reset().ifPresent(reset -> resets.seen(node, reset));
     if (failure.unknown()) {
       step.loseAttempt();
-      step.detail =
-          failure.reset().isPresent()
-              ? "the run was set back; nothing is concluded before what it did has settled"
-              : "the last attempt was lost; nothing is concluded before it has settled";
+      step.say(Text.of(failure.reset().isPresent() ? "run-set-back-nothing" : "run.settles"));
       run.ends.rest(node, Purpose.SETTLE, run.facts(node).settle(), run.label(node) + " · settle");
 
       return;
@@ -140,13 +138,13 @@ final class FailedAttempts {
     step.deadline = step.deadline.filter(_ -> step.attempt > 0);
     step.stoppedAt = Optional.of(run.now);
     run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.label(node) + " · journal");
-    step.detail = Run.cut(failure.code().id() + " " + failure.message(), 300);
+    step.say(Run.cut(failure.withCode(), 300));
   }
 
   /** The step was to stop, and this attempt did nothing; one before it still may have. */
   private void atRest(Node node, CallFailure failure) {
     if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
-      lost.askWhatHappened(node, "an earlier attempt was lost");
+      lost.askWhatHappened(node, Text.of("earlier-attempt-lost"));
     } else {
       run.ends.stopped(node, failure.message());
     }
@@ -154,9 +152,7 @@ final class FailedAttempts {
 
   /** A later attempt failed for good, and of an earlier one nobody knows what it did. */
   private void doubted(Node node, CallFailure failure) {
-    String why =
-        "an earlier attempt was lost, and a later one failed: %s %s"
-            .formatted(failure.code().id(), failure.message());
+    Text why = Text.of("earlier-attempt-lost-later", failure.code().id(), failure.message());
     if (run.memory.follows(RuleChange.LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT)
         || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
       lost.askWhatHappened(node, why);
@@ -168,16 +164,12 @@ final class FailedAttempts {
   private void neverStarted(Node node) {
     StepMemory step = run.step(node);
     if (run.ends.stopping(node)) {
-      run.ends.stopped(node, "never started");
+      run.ends.stopped(node, Text.of("never-started"));
       return;
     }
     boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
     if (expired) {
-      run.ends.fail(
-          node,
-          RunbookError.NO_WORKER,
-          "no worker took the step before its time was up",
-          StepState.TIMED_OUT);
+      run.ends.fail(node, RunbookError.NO_WORKER, Text.of("no-worker-took"), StepState.TIMED_OUT);
       return;
     }
     if (step.attempt > 0) {
@@ -218,7 +210,7 @@ final class FailedAttempts {
     }
     run.ends.rest(
         node, Purpose.BACKOFF, pause, run.label(node) + " · attempt " + (step.attempts + 1));
-    step.detail = Run.cut(failure.code().id() + " " + failure.message() + "; tried again", 300);
+    step.say(Run.cut(Text.of("run.again", failure.withCode()), 300));
   }
 
   void rested(Node node) {

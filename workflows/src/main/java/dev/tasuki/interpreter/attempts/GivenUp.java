@@ -7,6 +7,7 @@ import dev.tasuki.expression.Expressions;
 import dev.tasuki.expression.Reference;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.run.StepState;
 import java.util.List;
@@ -31,15 +32,17 @@ final class GivenUp {
    * The condition that holds. Whoever reads it may take a retry for one of the change that failed,
    * so it says that the change is not repeated.
    */
-  static String why(Run run, Node reader, Until until, Bindings bindings) {
-    String why =
+  static Text why(Run run, Node reader, Until until, Bindings bindings) {
+    Text why =
         until
             .giveUpMessage()
-            .map(message -> "gave up: " + Run.cut(Expressions.report(message, bindings), 500))
-            .orElseGet(() -> "gave up, since " + until.giveUp().orElseThrow().text());
+            .map(
+                message ->
+                    Text.of("run.gaveup.said", Run.cut(Expressions.report(message, bindings), 500)))
+            .orElseGet(() -> Text.of("run.gaveup", until.giveUp().orElseThrow().text()));
     Optional<Node> anew = change(run, reader);
     if (anew.isPresent()) {
-      return why + "; a retry starts " + anew.get().path + " anew, and asks people again";
+      return Text.of("retry.anew", why, anew.get().path);
     }
     List<String> changes =
         StepReads.of(reader.step).stream()
@@ -48,8 +51,6 @@ final class GivenUp {
             .filter(run.tree::changes)
             .map(node -> node.path)
             .toList();
-    return changes.isEmpty()
-        ? why
-        : why + "; a retry looks again, and does not repeat " + String.join(", ", changes);
+    return changes.isEmpty() ? why : Text.of("retry.looks", why, String.join(", ", changes));
   }
 }

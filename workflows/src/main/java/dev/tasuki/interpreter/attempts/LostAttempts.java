@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.protocol.CallKind;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.type.Values;
@@ -40,14 +41,14 @@ final class LostAttempts {
       try {
         probe(node, step, node.action().probe().get());
       } catch (RunbookException e) {
-        askWhatHappened(node, "its probe could not be asked: " + e.getMessage());
+        askWhatHappened(node, Text.of("probe-could-not", e.text()));
       }
       return;
     }
     switch (run.facts(node).repeat()) {
       case SAFE -> {
         if (run.ends.stopping(node)) {
-          run.ends.stopped(node, "interrupted; it may have changed something");
+          run.ends.stopped(node, Text.of("interrupted-may-have"));
         } else {
           again(node);
         }
@@ -62,7 +63,7 @@ final class LostAttempts {
         }
       }
       case PROBE -> probe(node, step);
-      case ASK -> askWhatHappened(node, lost(step) + ", and cannot be looked for");
+      case ASK -> askWhatHappened(node, Text.of("cannot-be-looked", lost(step)));
     }
   }
 
@@ -74,10 +75,8 @@ final class LostAttempts {
     }
   }
 
-  private static String lost(StepMemory step) {
-    return step.reset.isPresent()
-        ? "the run was set back to an earlier point, and what it did after that is not in its history"
-        : "its last attempt was lost";
+  private static Text lost(StepMemory step) {
+    return Text.of(step.reset.isPresent() ? "run-set-back.2" : "run.lost");
   }
 
   /** The action's way to find out; one that has none says that it cannot tell. */
@@ -118,13 +117,13 @@ final class LostAttempts {
       Object result = Values.fromJson(answer.output(), facts.output());
       boolean happened =
           Expressions.test(probe.happened(), run.scope.of(node).with("result", result));
-      probed(
-          node,
-          happened
-              ? new ProbeAnswer.Happened(new ActionAnswer(new TreeMap<>(), true))
-              : new ProbeAnswer.DidNotHappen(probe.happened().text() + " does not hold"));
+      if (happened) {
+        results.answered(node, new ActionAnswer(new TreeMap<>(), true));
+      } else {
+        didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
+      }
     } catch (RunbookException e) {
-      askWhatHappened(node, "its probe cannot be read: " + e.getMessage());
+      askWhatHappened(node, Text.of("probe-cannot-be", e.text()));
     }
   }
 
@@ -150,38 +149,40 @@ final class LostAttempts {
     StepMemory step = run.step(node);
     boolean late = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
     if (late && step.unknown) {
-      askWhatHappened(node, "its last attempt was lost, and its time is up");
+      askWhatHappened(node, Text.of("last-attempt-lost-time"));
       return;
     }
     actions.attempt(node);
   }
 
   void probed(Node node, ProbeAnswer answer) {
-    StepMemory step = run.step(node);
     switch (answer) {
       case ProbeAnswer.Happened happened -> results.answered(node, happened.answer());
-      case ProbeAnswer.DidNotHappen did -> {
-        step.unknown = false;
-        if (step.attempts == 1) {
-          step.began = false;
-        }
-        if (run.ends.stopping(node)) {
-          run.ends.stopped(node, "did not happen: " + did.because());
-        } else if (step.reset.isPresent()) {
-          resets.cleared(node);
-        } else {
-          actions.attempt(node);
-        }
-      }
-      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, cannot.because());
+      case ProbeAnswer.DidNotHappen did -> didNotHappen(node, Text.unkeyed(did.because()));
+      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, Text.unkeyed(cannot.because()));
+    }
+  }
+
+  private void didNotHappen(Node node, Text because) {
+    StepMemory step = run.step(node);
+    step.unknown = false;
+    if (step.attempts == 1) {
+      step.began = false;
+    }
+    if (run.ends.stopping(node)) {
+      run.ends.stopped(node, Text.of("did-not-happen.2", because));
+    } else if (step.reset.isPresent()) {
+      resets.cleared(node);
+    } else {
+      actions.attempt(node);
     }
   }
 
   void probeFailed(Node node, CallFailure failure) {
-    askWhatHappened(node, "the look for its effect failed: " + failure.message());
+    askWhatHappened(node, Text.of("look-effect-failed", failure.message()));
   }
 
-  void askWhatHappened(Node node, String because) {
-    run.ends.askWhatHappened(node, because + StepEnds.lastSaid(run.step(node)));
+  void askWhatHappened(Node node, Text because) {
+    run.ends.askWhatHappened(node, StepEnds.withLastSaid(because, run.step(node)));
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.interpreter.locks.Locks;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +34,7 @@ final class Resets {
     boolean news = run.memory.resets.add(reset);
     step.reset = Optional.of(reset);
     if (news) {
-      run.note(
-          "The run was set back to an earlier point ("
-              + reset
-              + "); what it did after that is looked for, or asked about, before it is repeated.");
+      run.note(Text.of("run-set-back-earlier", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
         voids(run.tree.node(gate.getKey()), gate.getValue());
@@ -66,10 +64,7 @@ final class Resets {
         node,
         Hold.Kind.RESET,
         RunbookError.RUN_RESET,
-        "The run was set back to an earlier point, and may have done this already: "
-            + run.label(node)
-            + ". To repeat it does no harm by itself; retry lets the run go on from here, and holds"
-            + " for all of it that may be repeated.",
+        Text.of("run-set-back-earlier-point", run.label(node)),
         true);
   }
 
@@ -99,7 +94,7 @@ final class Resets {
     step.hold = Optional.empty();
     step.deadline = Optional.empty();
     step.unknown = false;
-    step.detail = "";
+    step.say(Text.EMPTY);
     step.enter();
   }
 }

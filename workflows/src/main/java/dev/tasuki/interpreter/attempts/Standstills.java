@@ -7,12 +7,12 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ServiceCall;
-import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.run.StepState;
 import dev.tasuki.switchboard.Pause;
@@ -91,10 +91,10 @@ final class Standstills {
 
   /** The run itself is paused, so that nothing new is begun in it. */
   void stopped(Node node, Pause pause) {
-    park(node, ValueText.paused(pause), Optional.empty());
+    park(node, pause.withWayOn(), Optional.empty());
   }
 
-  private void park(Node node, String why, Optional<Standstill> by) {
+  private void park(Node node, Text why, Optional<Standstill> by) {
     StepMemory step = run.step(node);
     step.standStill(Run.cut(why, 500));
     step.standstill = by;
@@ -107,7 +107,7 @@ final class Standstills {
     if (!(step.phase() instanceof StepPhase.Switched)) {
       return;
     }
-    String why = step.detail + " And nobody could be asked to tell: " + failure.message();
+    Text why = Text.of("nobody-could-be", step.detail(), failure.message());
     if (node.aside()) {
       run.ends.fail(node, RunbookError.SWITCHES_UNKNOWN, why, StepState.FAILED);
     } else {
@@ -120,7 +120,7 @@ final class Standstills {
   boolean quiet(Node node) {
     StepMemory step = run.step(node);
     if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
-      run.ends.holdUnknown(node, "An attempt was lost before a switch stopped " + run.label(node));
+      run.ends.holdUnknown(node, Text.of("run.lost.switch", run.label(node)));
       return false;
     }
     step.comeToRest();
@@ -141,7 +141,7 @@ final class Standstills {
     step.deadline = step.deadline.map(deadline -> deadline.plus(stood));
     step.stoppedAt = Optional.empty();
     step.hold = Optional.empty();
-    step.detail = "";
+    step.say(Text.EMPTY);
     boolean midway = step.standstill.map(Standstill::midway).orElse(false);
     step.standstill = Optional.empty();
     return midway;

@@ -1,5 +1,6 @@
 package dev.tasuki.interpreter.context;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -17,8 +18,8 @@ public final class Clicks {
     return Optional.ofNullable(run.memory.clicks.get(name(clickId, person)));
   }
 
-  public void count(String clickId, Person person, String answer) {
-    run.memory.clicks.put(name(clickId, person), answer);
+  public void count(String clickId, Person person, Text answer) {
+    run.memory.clicks.put(name(clickId, person), answer.english());
   }
 
   private static String name(String clickId, Person person) {
@@ -29,14 +30,10 @@ public final class Clicks {
     if (!workflowId.equals(run.start.body().workflowId())) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG,
-          "this is run \"%s\", not \"%s\"; send it there"
-              .formatted(run.start.body().workflowId(), workflowId));
+          Text.of("run-not-send", run.start.body().workflowId(), workflowId));
     }
     if (!firstRunId.equals(run.reference.firstRunId())) {
-      throw new RunbookException(
-          RunbookError.QUESTION_CHANGED,
-          "this was meant for an earlier run of the same id; look at the run as it is now, and"
-              + " decide anew");
+      throw new RunbookException(RunbookError.QUESTION_CHANGED, Text.of("meant-earlier-run"));
     }
   }
 }

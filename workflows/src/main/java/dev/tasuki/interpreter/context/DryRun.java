@@ -6,16 +6,15 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.StepReads;
 import dev.tasuki.outline.StepVisibility;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.StepState;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A dry run: reads read, forms are asked, and of a change its look stands in for it. What reads the
@@ -25,10 +24,7 @@ import java.util.stream.Collectors;
  * against the run: the target is not what it would be.
  */
 public final class DryRun {
-  private static final String PREFIX = "dry run";
-
-  /** In the detail of a step, before why its gate could not have asked. */
-  public static final String UNPREPARED = PREFIX + ": the question could not be prepared: ";
+  private static final Text PREFIX = Text.of("dry-run");
 
   private final Run run;
 
@@ -67,10 +63,10 @@ public final class DryRun {
   }
 
   /** It cannot be said what it would do. */
-  public void passBy(Node node, String why) {
+  public void passBy(Node node, Text why) {
     run.begin(node);
     run.step(node).simulated = true;
-    run.over(node, StepState.NOT_RUN, "not simulated: " + why);
+    run.over(node, StepState.NOT_RUN, Text.of("not-simulated", why));
   }
 
   /** The look at a change is all that becomes of it. */
@@ -78,21 +74,18 @@ public final class DryRun {
     StepMemory step = run.step(node);
     step.simulated = true;
     step.fidelity = Optional.of(look.fidelity());
-    String asked = node.gate().isPresent() ? step.detail + "; " : "";
+    Text effects =
+        look.effects().isEmpty() ? Text.of("no-effect-named") : Text.join("; ", look.effectTexts());
+    Text seen = Text.of("dry-run.2", word(look.fidelity()), effects);
     run.over(
         node,
         StepState.DONE,
-        asked
-            + PREFIX
-            + " ("
-            + word(look.fidelity())
-            + "): "
-            + (look.effects().isEmpty() ? "no effect named" : String.join("; ", look.effects())));
+        node.gate().isPresent() ? Text.join("; ", step.detail(), seen) : seen);
   }
 
   /** What would not have been waited for, or held against the run. */
-  public void waived(Node node, String what) {
-    run.over(node, StepState.DONE, PREFIX + ": " + what);
+  public void waived(Node node, Text what) {
+    run.over(node, StepState.DONE, Text.join(": ", PREFIX, what));
   }
 
   /** The question that a gate would ask, in words; empty where there is none. */
@@ -100,26 +93,24 @@ public final class DryRun {
     GateMemory gate = run.gate(node);
     gate.state = GateMemory.State.PASSED;
     gate.passed = Optional.of(run.now);
-    gate.waiters.forEach(
-        waiter ->
-            run.step(run.tree.node(waiter)).detail =
-                PREFIX
-                    + ": would ask "
-                    + gate.policy.map(p -> ValueText.approvers(p.approvals())).orElse("nobody")
-                    + ": "
-                    + gate.ask);
+    Text who =
+        gate.policy.map(p -> ValueText.approvers(p.approvals())).orElse(Text.of("step.nobody"));
+    run.sayOfWaiters(gate, Text.of("would-ask", PREFIX, who, gate.ask));
   }
 
   /** A gate whose question could not even be prepared. */
-  public void notShown(Node node, String why) {
+  public void notShown(Node node, Text why) {
     shown(node);
-    run.gate(node)
-        .waiters
-        .forEach(waiter -> run.step(run.tree.node(waiter)).detail = UNPREPARED + why);
+    run.sayOfWaiters(run.gate(node), Text.of("question-could-not", PREFIX, why));
+  }
+
+  /** Whether the detail of a step says that its gate could not have asked. */
+  public static boolean couldNotAsk(Text detail) {
+    return detail.argumentOf("question-could-not", 1).isPresent();
   }
 
   /** How many changes were looked at, how well, and what could not be. */
-  public String summary() {
+  public Text summary() {
     Map<Fidelity, Integer> looked = new EnumMap<>(Fidelity.class);
     int passedBy = 0;
     for (StepMemory step : run.memory.steps.values()) {
@@ -129,16 +120,15 @@ public final class DryRun {
         passedBy++;
       }
     }
-    String changes =
-        Arrays.stream(Fidelity.values())
-            .map(fidelity -> looked.getOrDefault(fidelity, 0) + " (" + word(fidelity) + ")")
-            .collect(Collectors.joining(", "));
-    return "Dry run; nothing was changed. Changes looked at: "
-        + changes
-        + "."
-        + (passedBy == 0
-            ? ""
-            : " Not simulated: " + passedBy + (passedBy == 1 ? " step." : " steps."));
+    Text changes =
+        Text.of(
+            "full-permission-only",
+            looked.getOrDefault(Fidelity.FULL, 0),
+            looked.getOrDefault(Fidelity.PERMISSION_ONLY, 0),
+            looked.getOrDefault(Fidelity.NONE, 0));
+    return passedBy == 0
+        ? Text.of("dry-run-nothing-changed-changes", changes)
+        : Text.of(passedBy == 1 ? "dry-run-nothing" : "dry-run-nothing-changed", changes, passedBy);
   }
 
   private static String word(Fidelity fidelity) {

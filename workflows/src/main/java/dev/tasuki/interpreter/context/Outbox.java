@@ -5,6 +5,7 @@ import dev.tasuki.interpreter.protocol.RunOrder;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.StartRecord;
 import java.time.Duration;
@@ -153,5 +154,9 @@ public class Outbox {
   public static String cut(String text, int characters) {
     String line = text.replace('\n', ' ').replace('\r', ' ').strip();
     return line.length() <= characters ? line : line.substring(0, characters - 1) + "…";
+  }
+
+  public static Text cut(Text text, int characters) {
+    return text.oneLine().cut(characters);
   }
 }

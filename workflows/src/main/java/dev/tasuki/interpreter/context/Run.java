@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookException;
@@ -110,6 +111,11 @@ public final class Run extends Outbox {
     return memory.gates.computeIfAbsent(node.path, _ -> new GateMemory());
   }
 
+  /** Sets the detail of each step that waits at a gate. */
+  public void sayOfWaiters(GateMemory gate, Text detail) {
+    gate.waiters.forEach(waiter -> step(tree.node(waiter)).say(detail));
+  }
+
   public FormMemory form(Node node) {
     return memory.forms.computeIfAbsent(node.path, _ -> new FormMemory());
   }
@@ -161,7 +167,7 @@ public final class Run extends Outbox {
   }
 
   /** What people are told of an alert that is over. */
-  public Optional<String> alertOver() {
+  public Optional<Text> alertOver() {
     return memory.alertResolved.flatMap(
         at ->
             start
@@ -169,8 +175,10 @@ public final class Run extends Outbox {
                 .alert()
                 .map(
                     alert ->
-                        "the alert %s is resolved since %s"
-                            .formatted(alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+                        Text.of(
+                            "alert-resolved-since",
+                            alert.name(),
+                            at.truncatedTo(ChronoUnit.SECONDS))));
   }
 
   /** Whether something is under way in there. */
@@ -266,7 +274,7 @@ public final class Run extends Outbox {
   // Ends of steps and of the run.
 
   /** Its end is known; what comes finally runs first, unless the run is on its way out. */
-  public void over(Node node, StepState state, String detail) {
+  public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
       step.leave(state, cut(detail, DETAIL_CHARACTERS));
@@ -276,7 +284,7 @@ public final class Run extends Outbox {
     }
   }
 
-  public void settle(Node node, StepState state, String detail) {
+  public void settle(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     step.end(state, cut(detail, DETAIL_CHARACTERS), now);
     dropLateTimer(step);
@@ -288,7 +296,7 @@ public final class Run extends Outbox {
   }
 
   /** The run is going to end; the first reason stands. */
-  public void end(RunState outcome, String message, boolean undo) {
+  public void end(RunState outcome, Text message, boolean undo) {
     if (memory.ending.isEmpty()) {
       memory.ending = Optional.of(new RunMemory.Ending(outcome, message, undo, false));
       dontLeave();
@@ -296,13 +304,15 @@ public final class Run extends Outbox {
   }
 
   /** A person wants it to end: what runs is asked to stop. */
-  public void stop(RunState outcome, String message, boolean undo) {
+  public void stop(RunState outcome, Text message, boolean undo) {
     Optional<RunMemory.Ending> before = memory.ending;
     memory.ending =
         Optional.of(
             before
                 .map(
-                    e -> new RunMemory.Ending(e.outcome(), e.message() + " " + message, undo, true))
+                    e ->
+                        new RunMemory.Ending(
+                            e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
                 .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
     dontLeave();
   }
@@ -312,7 +322,7 @@ public final class Run extends Outbox {
     for (Node node : tree.body()) {
       if (step(node).phase() instanceof StepPhase.Leaving left
           && lastly(node).map(e -> e.state == UndoState.REGISTERED).orElse(false)) {
-        settle(node, left.state(), left.detail());
+        settle(node, left.state(), left.detailText());
       }
     }
   }
@@ -330,7 +340,7 @@ public final class Run extends Outbox {
     if (!step.over()) {
       boolean entered = step.phase() instanceof StepPhase.Inside;
       leaveInside(node);
-      settle(node, left(step, entered), step.detail.isEmpty() ? plan(node) : step.detail);
+      settle(node, left(step, entered), step.detail().isEmpty() ? plan(node) : step.detail());
     }
   }
 
@@ -348,8 +358,10 @@ public final class Run extends Outbox {
     return step.began || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
   }
 
-  private static String plan(Node node) {
-    return node.step instanceof Step.Action action ? "would run " + action.action() : "";
+  private static Text plan(Node node) {
+    return node.step instanceof Step.Action action
+        ? Text.of("would-run", action.action())
+        : Text.EMPTY;
   }
 
   public void begin(Node node) {
@@ -373,14 +385,15 @@ public final class Run extends Outbox {
     memory.proposals.add(new RunView.Proposal(runbookId, parameters, command + " --mode execute"));
   }
 
-  public void note(String note) {
-    if (memory.notes.contains(note)) {
+  public void note(Text note) {
+    List<String> notes = Text.inEnglish(memory.notes());
+    if (notes.contains(note.english())) {
       return;
     }
-    if (memory.notes.size() < MOST_NOTES) {
-      memory.notes.add(cut(note, 300));
-    } else if (memory.notes.size() == MOST_NOTES && memory.follows(RuleChange.SAYS_NOTES_ARE_CUT)) {
-      memory.notes.add("Later notes are left out: a run keeps %d.".formatted(MOST_NOTES));
+    if (notes.size() < MOST_NOTES) {
+      memory.addNote(cut(note, 300));
+    } else if (notes.size() == MOST_NOTES && memory.follows(RuleChange.SAYS_NOTES_ARE_CUT)) {
+      memory.addNote(Text.of("notes-left-out", MOST_NOTES));
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunState;
@@ -28,7 +29,7 @@ public final class StepEnds {
   }
 
   /** A step that was to come to rest has done so. */
-  public void stopped(Node node, String detail) {
+  public void stopped(Node node, Text detail) {
     StepMemory step = run.step(node);
     step.unknown = false;
     if (node.aside() || run.memory.ending.isPresent()) {
@@ -36,19 +37,20 @@ public final class StepEnds {
       return;
     }
     step.backToStart();
-    step.detail = Run.cut(detail, 300);
+    step.say(Run.cut(detail, 300));
     step.hold = Optional.empty();
     step.newGroup();
   }
 
-  public void late(Node node, String because) {
+  public void late(Node node, Text because) {
     Optional<Until> until = node.action().until();
-    String limit = run.step(node).deadline.map(d -> " by " + d).orElse("");
-    String why =
-        "was not done"
-            + limit
-            + (because.isBlank() ? "" : ": " + because)
-            + lastSaid(run.step(node));
+    Text late =
+        run.step(node)
+            .deadline
+            .map(by -> Text.of("run.late.plain", by))
+            .orElse(Text.of("step.late"));
+    Text why =
+        withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
     // Not a single answer is no lateness of what was asked for, but a failure of the read.
     if (until.isPresent() && !node.aside() && run.step(node).output.isPresent()) {
       switch (until.get().onTimeout()) {
@@ -56,7 +58,7 @@ public final class StepEnds {
         case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
         case UNDO -> {
           run.over(node, StepState.TIMED_OUT, why);
-          run.end(RunState.FAILED, run.label(node) + " " + why, true);
+          run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
         }
       }
       return;
@@ -65,16 +67,18 @@ public final class StepEnds {
   }
 
   /** How far its last attempt was by its own word, such as which pods a budget kept. */
-  public static String lastSaid(StepMemory step) {
+  public static Text withLastSaid(Text why, StepMemory step) {
     return step.hint
         .map(hint -> hint.get("line"))
-        .map(line -> ". It last said: " + Run.cut(String.valueOf(line), 500))
-        .orElse("");
+        .map(
+            line ->
+                Text.of("step.last-said", why, Text.unkeyed(Run.cut(String.valueOf(line), 500))))
+        .orElse(why);
   }
 
   /** An expression has no value, or what it gives does not fit. */
   public void fail(Node node, RunbookException e) {
-    fail(node, e.error(), String.valueOf(e.getMessage()), StepState.FAILED);
+    fail(node, e.error(), e.text(), StepState.FAILED);
   }
 
   public void fail(Node node, CallFailure failure) {
@@ -82,20 +86,21 @@ public final class StepEnds {
   }
 
   /** Failed for good; what follows is the runbook's to say. */
-  public void fail(Node node, RunbookError code, String why, StepState state) {
+  public void fail(Node node, RunbookError code, Text why, StepState state) {
     run.begin(node);
     run.step(node).code = Optional.of(code);
+    Text coded = Text.join(" ", code.id(), why);
     if (node.aside()) {
-      run.over(node, state, code.id() + " " + why);
+      run.over(node, state, coded);
       return;
     }
     OnFailure then = node.step.head().onFailure();
     switch (then) {
       case HOLD -> hold(node, Hold.Kind.STEP, code, why, false);
-      case CONTINUE -> run.over(node, state, code.id() + " " + why);
+      case CONTINUE -> run.over(node, state, coded);
       case UNDO -> {
-        run.over(node, state, code.id() + " " + why);
-        run.end(RunState.FAILED, run.label(node) + ": " + code.id() + " " + why, true);
+        run.over(node, state, coded);
+        run.end(RunState.FAILED, Text.join(": ", run.label(node), coded), true);
       }
     }
   }
@@ -106,11 +111,11 @@ public final class StepEnds {
   }
 
   /** Parks the step until a person says how to go on. */
-  public void hold(Node node, Hold.Kind kind, RunbookError code, String why, boolean unknown) {
+  public void hold(Node node, Hold.Kind kind, RunbookError code, Text why, boolean unknown) {
     if (run.dryRun.on()) {
       // Nobody is asked to help a dry run on; it says what is wrong and ends.
       run.over(node, StepState.FAILED, why);
-      run.end(RunState.FAILED, "The dry run stops at " + run.label(node) + ": " + why, true);
+      run.end(RunState.FAILED, Text.of("dry-run-stops", run.label(node), why), true);
       return;
     }
     if (endsInstead(node, unknown)) {
@@ -118,17 +123,19 @@ public final class StepEnds {
       return;
     }
     StepMemory step = run.step(node);
-    step.detail = Run.cut(why, 500);
+    step.say(Run.cut(why, 500));
+    Text shown = Run.cut(why, 1000);
     run.hold(
         node,
         new Hold(
             step.holds + 1,
             kind,
             code,
-            Run.cut(why, 1000),
+            shown.english(),
             unknown,
             ways.of(node, kind, unknown, stopping(node)),
-            run.now));
+            run.now,
+            shown));
     run.readPremise();
   }
 
@@ -146,9 +153,9 @@ public final class StepEnds {
    * The result of a run. That of an automatic diagnosis begins with the reads that it went on
    * without; "not found" is an answer to such a read.
    */
-  public String result(RunMemory.Ending ending) {
+  public Text result(RunMemory.Ending ending) {
     if (!unattended() || !ending.outcome().good()) {
-      return ending.message();
+      return ending.messageText();
     }
     List<String> unread =
         run.memory.steps.entrySet().stream()
@@ -168,20 +175,19 @@ public final class StepEnds {
             .map(run::label)
             .toList();
     return unread.isEmpty()
-        ? ending.message()
-        : "The diagnosis is incomplete (could not check %s): %s"
-            .formatted(Run.cut(String.join(", ", unread), 200), ending.message());
+        ? ending.messageText()
+        : Text.of(
+            "diagnosis.incomplete", Run.cut(String.join(", ", unread), 200), ending.messageText());
   }
 
   /** Never a good end: that an object is gone does not show that all is healthy. */
-  private void endDiagnosis(Node node, RunbookError code, String why) {
+  private void endDiagnosis(Node node, RunbookError code, Text why) {
     run.leaveInside(node);
     run.over(node, StepState.FAILED, why);
     if (code == RunbookError.ASSERT_FAILED) {
       run.end(RunState.REFUSED, why, true);
     } else {
-      run.end(
-          RunState.FAILED, "The diagnosis could not check " + run.label(node) + ": " + why, true);
+      run.end(RunState.FAILED, Text.of("diagnosis.unchecked", run.label(node), why), true);
     }
   }
 
@@ -197,11 +203,11 @@ public final class StepEnds {
     return run.step(node).late || node.around().map(this::timeIsUp).orElse(false);
   }
 
-  public void holdUnknown(Node node, String why) {
+  public void holdUnknown(Node node, Text why) {
     hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
   }
 
-  public void askWhatHappened(Node node, String because) {
-    holdUnknown(node, "Nobody knows whether " + run.label(node) + " happened: " + because);
+  public void askWhatHappened(Node node, Text because) {
+    holdUnknown(node, Text.of("run.unknown", run.label(node), because));
   }
 }

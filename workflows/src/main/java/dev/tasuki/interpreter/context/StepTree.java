@@ -12,6 +12,7 @@ import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Undo;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.outline.PlacedStep;
 import dev.tasuki.outline.Slot;
@@ -191,19 +192,19 @@ public final class StepTree {
   }
 
   /** How the undo of a step is told to people before anything happens. */
-  public String undoInWords(Node node) {
+  public Text undoInWords(Node node) {
     Step.Action action = node.action();
     if (action.undo().isPresent()) {
       return switch (action.undo().get()) {
         case Undo.BySteps own ->
-            String.join(", ", own.steps().stream().map(StepTree::inWords).toList());
-        case Undo.None none -> "none: " + none.why();
+            Text.literal(String.join(", ", own.steps().stream().map(StepTree::inWords).toList()));
+        case Undo.None none -> Text.of("none", none.why());
       };
     }
     return switch (facts(node).inverse()) {
-      case Inverse.ByAction inverse -> inverse.action();
-      case Inverse.NotNeeded notNeeded -> "not needed: " + notNeeded.why();
-      case Inverse.Unknown _ -> "none";
+      case Inverse.ByAction inverse -> Text.literal(inverse.action());
+      case Inverse.NotNeeded notNeeded -> Text.of("not-needed", Text.unkeyed(notNeeded.why()));
+      case Inverse.Unknown _ -> Text.of("none.2");
     };
   }
 

@@ -1,14 +1,13 @@
 package dev.tasuki.interpreter.context;
 
 import dev.tasuki.json.Json;
-import dev.tasuki.switchboard.Pause;
+import dev.tasuki.message.Text;
 import dev.tasuki.type.DurationText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Durations and values as people write them. */
 public final class ValueText {
@@ -35,20 +34,24 @@ public final class ValueText {
   }
 
   /** Such as {@code 2 members of @sre and @dba or @csirt}. */
-  public static String approvers(List<List<String>> approvals) {
-    List<String> each = approvals.stream().map(groups -> String.join(" or ", groups)).toList();
-    return each.stream()
+  public static Text approvers(List<List<String>> approvals) {
+    return approvals.stream()
         .distinct()
-        .map(groups -> members(Collections.frequency(each, groups), groups))
-        .collect(Collectors.joining(" and "));
+        .map(groups -> members(Collections.frequency(approvals, groups), anyOf(groups)))
+        .reduce((one, other) -> Text.of("both", one, other))
+        .orElse(Text.EMPTY);
   }
 
-  private static String members(int number, String groups) {
-    return number == 1 ? groups : "%d members of %s".formatted(number, groups);
+  private static Text members(int number, Text groups) {
+    return number == 1 ? groups : Text.of("members-of", number, groups);
   }
 
-  public static String paused(Pause pause) {
-    return pause.inWords() + ". To go on: " + pause.resume();
+  /** Such as {@code @dba or @csirt}. */
+  public static Text anyOf(List<String> groups) {
+    return groups.stream()
+        .map(Text::literal)
+        .reduce((one, other) -> Text.of("either", one, other))
+        .orElse(Text.EMPTY);
   }
 
   /** The paths whose memory is as wanted, each in quotes. */

@@ -9,10 +9,12 @@ import dev.tasuki.expression.Bindings;
 import dev.tasuki.expression.Expressions;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.AskedPeople;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.problem.RunbookError;
@@ -69,8 +71,7 @@ final class AskSteps {
       run.ends.fail(node, e);
       return;
     }
-    step.waitAtForm(
-        "waits for an answer of " + String.join(" or ", who(run, node)) + ": " + form.text);
+    step.waitAtForm(Text.of("waits-answer", ValueText.anyOf(who(run, node)), form.text));
   }
 
   /** Who may answer; {@code @owner} is the group that owns the place. */
@@ -128,7 +129,7 @@ final class AskSteps {
     form.answered = Optional.of(answer.at());
     form.answer = new TreeMap<>(json);
     give(node, ask, json, form.by);
-    run.over(node, StepState.DONE, "answered by " + answer.person().name());
+    run.over(node, StepState.DONE, Text.of("run.answered", answer.person().name()));
   }
 
   /** Fields, by whom and when; where the run may go on without an answer, as optionals. */
@@ -161,7 +162,7 @@ final class AskSteps {
     Step.Ask ask = (Step.Ask) node.step;
     form.timer = Optional.empty();
     close(node);
-    String why = "nobody of " + String.join(" or ", who(run, node)) + " answered in time";
+    Text why = Text.of("run.form.late", ValueText.anyOf(who(run, node)));
     OnTimeout then = node.aside() ? OnTimeout.UNDO : ask.onTimeout();
     switch (then) {
       case HOLD -> run.ends.hold(node, Hold.Kind.STEP, RunbookError.QUESTION_CLOSED, why, false);
@@ -175,7 +176,7 @@ final class AskSteps {
         run.step(node).code = Optional.of(RunbookError.QUESTION_CLOSED);
         run.over(node, StepState.TIMED_OUT, why);
         if (!node.aside()) {
-          run.end(RunState.FAILED, run.label(node) + ": " + why, true);
+          run.end(RunState.FAILED, Text.join(": ", run.label(node), why), true);
         }
       }
     }

@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.message.Text;
 import dev.tasuki.parameter.ParameterValues;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
@@ -133,7 +134,7 @@ public final class Forms {
       } else {
         asks.answered(node, answer);
       }
-      run.clicks.count(answer.clickId(), answer.person(), "Noted. The run goes on.");
+      run.clicks.count(answer.clickId(), answer.person(), Text.of("answer.noted"));
     }
   }
 
@@ -149,22 +150,27 @@ public final class Forms {
                 form.revision,
                 form.text,
                 AskSteps.who(run, node),
-                form.fields.stream().map(Forms::field).toList(),
+                form.fields.stream().map(field -> field(node, field)).toList(),
                 form.checklist,
                 form.opened.orElse(Instant.EPOCH),
-                form.expires));
+                form.expires,
+                node.task() ? tasks.prompt(node) : Text.literal(form.text)));
       }
     }
     return forms;
   }
 
-  private static RunView.Field field(Parameter field) {
+  private RunView.Field field(Node node, Parameter field) {
+    String description = field.description().orElse("");
     return new RunView.Field(
         field.name(),
         field.of().map(of -> field.type().word() + " of " + of.word()).orElse(field.type().word()),
-        field.description().orElse(""),
+        description,
         field.required(),
         field.defaultValue().stream().toList(),
-        field.choices());
+        field.choices(),
+        node.task() && tasks.isOwnProof(node, field)
+            ? Tasks.PROOF_DESCRIPTION
+            : Text.literal(description));
   }
 }

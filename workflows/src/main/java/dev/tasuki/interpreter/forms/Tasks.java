@@ -7,9 +7,11 @@ import dev.tasuki.definition.Parameter;
 import dev.tasuki.definition.ParameterType;
 import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.AnswerRecord;
 import dev.tasuki.run.StepState;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * asked that, before anything else is changed.
  */
 final class Tasks {
+  static final Text PROOF_DESCRIPTION = Text.of("where-can-be");
+
   private static final String PROOF = "proof";
   private static final int TEXT = 2_000;
 
@@ -42,9 +46,7 @@ final class Tasks {
   void ask(Node node, Duration left) {
     StepMemory step = run.step(node);
     FormMemory form = run.form(node);
-    boolean back = Boolean.TRUE.equals(step.input.get(DoTask.TAKES_BACK));
-    String text = String.valueOf(step.input.get("text"));
-    form.text = Run.cut(back ? "Take this back by hand: " + text : text, TEXT);
+    form.text = prompt(node).english();
     form.who = texts(step.input.get("who"));
     form.checklist = new ArrayList<>(texts(step.input.get("checklist")));
     form.fields = fields(step.input);
@@ -56,8 +58,20 @@ final class Tasks {
     form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
     // From now on somebody may be at it.
     step.began = true;
-    step.waitAtForm(
-        "waits for " + String.join(" or ", AskSteps.who(run, node)) + " to do it: " + form.text);
+    step.waitAtForm(Text.of("waits-do", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
+  }
+
+  Text prompt(Node node) {
+    SortedMap<String, Object> input = run.step(node).input;
+    Text text = Text.literal(String.valueOf(input.get("text")));
+    boolean back = Boolean.TRUE.equals(input.get(DoTask.TAKES_BACK));
+    return Run.cut(back ? Text.of("take-back-by", text) : text, TEXT);
+  }
+
+  /** Whether Tasuki added this field, and not the runbook. */
+  boolean isOwnProof(Node node, Parameter field) {
+    return !(run.step(node).input.get("fields") instanceof Map<?, ?> wanted
+        && wanted.containsKey(field.name()));
   }
 
   private static List<String> texts(@Nullable Object list) {
@@ -71,7 +85,7 @@ final class Tasks {
     }
     boolean asked = fields.stream().anyMatch(field -> field.name().equals(PROOF));
     if (Boolean.TRUE.equals(input.get(PROOF)) && !asked) {
-      fields.add(field(PROOF, "Where it can be seen, such as a ticket or a URL."));
+      fields.add(field(PROOF, PROOF_DESCRIPTION.english()));
     }
     return fields;
   }
@@ -111,10 +125,7 @@ final class Tasks {
   /** Nobody said that it is done in time. */
   void expired(Node node) {
     run.form(node).timer = Optional.empty();
-    String why =
-        "nobody of "
-            + String.join(" or ", AskSteps.who(run, node))
-            + " said in time that it is done, and somebody may have begun";
+    Text why = Text.of("nobody-said-time", ValueText.anyOf(AskSteps.who(run, node)));
     forms.close(node);
     if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
       run.ends.askWhatHappened(node, why);
@@ -126,6 +137,6 @@ final class Tasks {
   /** The run is on its way out while somebody may be at it: whether it was done is asked first. */
   void stopped(Node node) {
     forms.close(node);
-    run.ends.askWhatHappened(node, "it was asked for, and nobody has said whether it was done");
+    run.ends.askWhatHappened(node, Text.of("asked-nobody-said"));
   }
 }

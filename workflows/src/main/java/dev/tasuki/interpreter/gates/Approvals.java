@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView.PlannedStep;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,17 +80,21 @@ final class Approvals {
       Step.Action action,
       SortedMap<String, Object> input,
       SortedMap<String, Object> facts,
-      List<String> effects,
+      List<Text> effects,
       Fidelity fidelity) {
+    Text undo = run.tree.undoInWords(node);
+
     return new PlannedStep(
         node.path,
         action.action(),
         run.tree.risk(node).word(),
         input,
         facts,
+        Text.inEnglish(effects),
+        undo.english(),
+        Json.write(fidelity).replace("\"", ""),
         effects,
-        run.tree.undoInWords(node),
-        Json.write(fidelity).replace("\"", ""));
+        undo);
   }
 
   SortedMap<String, Object> approvalFacts(Node node, Look look) {
@@ -151,20 +156,20 @@ final class Approvals {
   }
 
   /** Why the approval does not cover this step as it stands now; nothing if it does. */
-  List<String> differences(
+  List<Text> differences(
       Node gateNode, Node node, SortedMap<String, Object> input, Optional<Look> look) {
     GateMemory gate = run.gate(gateNode);
     Optional<GateMemory.Part> approved = gate.part(node.path);
     if (approved.isEmpty()) {
-      return List.of(node.path + " was not part of what was approved");
+      return List.of(Text.of("not-part-what", node.path));
     }
     GateMemory.Part part = approved.get();
     SortedMap<String, Object> checked = new TreeMap<>(input);
     checked.keySet().removeAll(part.deferred().keySet());
-    List<String> differences = new ArrayList<>(compare(node.path, part.input(), checked));
+    List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
     if (look.isPresent() && part.looked()) {
       FactChange.between(part.facts(), approvalFacts(node, look.get()))
-          .forEach(change -> differences.add(node.path + " " + change.inWords(200)));
+          .forEach(change -> differences.add(change.inWords(node.path + " ", 200)));
     }
     return differences;
   }
@@ -182,7 +187,7 @@ final class Approvals {
   }
 
   /** Whether the last decision is older than it may be for a first attempt. */
-  Optional<String> tooOld(Node node) {
+  Optional<Text> tooOld(Node node) {
     GateMemory gate = run.gate(node);
     Duration valid = gate.policy.orElseThrow().validFor();
     if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
@@ -191,21 +196,21 @@ final class Approvals {
     }
     Instant until = gate.passed.orElseThrow().plus(valid);
     return run.now.isAfter(until)
-        ? Optional.of("the approval was valid until " + until)
+        ? Optional.of(Text.of("approval-valid-until", until))
         : Optional.empty();
   }
 
-  private static List<String> compare(
+  private static List<Text> compare(
       String path, SortedMap<String, Object> then, SortedMap<String, Object> now) {
     SequencedSet<String> names = new LinkedHashSet<>(then.keySet());
     names.addAll(now.keySet());
-    List<String> differences = new ArrayList<>();
+    List<Text> differences = new ArrayList<>();
     for (String name : names) {
       String before = then.containsKey(name) ? Json.write(then.get(name)) : "absent";
       String after = now.containsKey(name) ? Json.write(now.get(name)) : "absent";
       if (!before.equals(after)) {
         differences.add(
-            path + " " + name + ": was " + Run.cut(before, 200) + ", is " + Run.cut(after, 200));
+            Text.of("text", path + " " + name, Run.cut(before, 200), Run.cut(after, 200)));
       }
     }
     return differences;

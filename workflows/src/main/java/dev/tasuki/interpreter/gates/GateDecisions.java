@@ -7,6 +7,7 @@ import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -52,8 +53,7 @@ final class GateDecisions {
     GateMemory gate = run.memory.gates.get(path);
     if (gate == null || gate.revision == 0) {
       throw new RunbookException(
-          RunbookError.QUESTION_CLOSED,
-          "the run asks nothing at \"" + path + "\"; open questions: " + openQuestions());
+          RunbookError.QUESTION_CLOSED, Text.of("run-asks-nothing", path, openQuestions()));
     }
     if (gate.state == GateMemory.State.OPEN
         && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
@@ -78,35 +78,27 @@ final class GateDecisions {
     if (!Quorum.mayDecide(gate.policy.orElseThrow(), person)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\"%s\" is in none of the groups that may decide: %s. If tasuki.yml has changed since it was asked, have it asked again: tasuki retry %s %s"
-              .formatted(
-                  person.name(),
-                  ValueText.approvers(gate.policy.get().approvals()),
-                  run.reference.workflowId(),
-                  path));
+          Text.of(
+              "not-approver-retry",
+              person.name(),
+              ValueText.approvers(gate.policy.get().approvals()),
+              run.reference.workflowId() + " " + path));
     }
     if (gate.decisions.stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
       throw new RunbookException(
-          RunbookError.ALREADY_DECIDED,
-          "\"" + person.name() + "\" has decided this question; another person is needed");
+          RunbookError.ALREADY_DECIDED, Text.of("refused.twice", person.name()));
     }
     String toType = toType(run, run.tree.node(path), gate);
     if (decision.verdict() == Verdict.APPROVE && !decision.confirmation().equals(toType)) {
+      String typed = Run.cut(decision.confirmation(), 100);
       throw new RunbookException(
           RunbookError.CONFIRMATION_MISSING,
           toType.isEmpty()
-              ? "\""
-                  + Run.cut(decision.confirmation(), 100)
-                  + "\" was typed where nothing is to be typed"
-              : "what this approves cannot be taken back: type the name of the target, \""
-                  + toType
-                  + "\", to approve it; \""
-                  + Run.cut(decision.confirmation(), 100)
-                  + "\" was typed");
+              ? Text.of("typed-where-nothing", typed)
+              : Text.of("what-approves-cannot", toType, typed));
     }
     if (decision.verdict() == Verdict.DENY && decision.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "to deny needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("refused.reason"));
     }
   }
 
@@ -128,31 +120,27 @@ final class GateDecisions {
     then.stream().filter(l -> !now.contains(l)).forEach(l -> differing.add("was: " + l));
     now.stream().filter(l -> !then.contains(l)).forEach(l -> differing.add("is: " + l));
     String lines = String.join("\n", ShortList.of(differing, DIFFERENCES));
-    String what =
+    Text what =
         gate.asked.containsKey(shown) && shown != gate.revision
-            ? "the decision is about revision " + shown + " of this question"
-            : "the decision is about another question than the one that is open";
+            ? Text.of("decision-about-revision", shown)
+            : Text.of("decision-about-another");
     return new RunbookException(
         RunbookError.QUESTION_CHANGED,
-        "%s; open is revision %s; look at it again and decide anew%s"
-            .formatted(what, gate.revision, lines.isEmpty() ? "" : "\n" + lines));
+        Text.of("open-revision-look", what, gate.revision, lines.isEmpty() ? "" : "\n" + lines));
   }
 
-  private String closed(String path, GateMemory gate) {
-    return "the question at \""
-        + path
-        + "\" is "
-        + switch (gate.state) {
-          case PASSED -> "answered: approved by " + names(gate);
-          case DENIED -> "answered: denied by " + names(gate);
-          case PREPARING -> "being prepared again, since something changed; look in a moment";
-          case OPEN -> "expired; retry asks it again";
-          case CLOSED ->
-              run.memory
-                  .ending
-                  .map(ending -> "closed, since the run ends: " + ending.message())
-                  .orElse("closed; retry asks it again, if the run is held there");
-        };
+  private Text closed(String path, GateMemory gate) {
+    return switch (gate.state) {
+      case PASSED -> Text.of("refused.approved", path, names(gate));
+      case DENIED -> Text.of("refused.denied", path, names(gate));
+      case PREPARING -> Text.of("refused.preparing", path);
+      case OPEN -> Text.of("refused.expired", path);
+      case CLOSED ->
+          run.memory
+              .ending
+              .map(ending -> Text.of("question-at-closed", path, ending.messageText()))
+              .orElseGet(() -> Text.of("refused.closed", path));
+    };
   }
 
   private static String names(GateMemory gate) {
@@ -170,18 +158,21 @@ final class GateDecisions {
     }
     Node node = run.tree.node(decision.gate());
     count(node, signed);
-    GateMemory gate = run.gate(node);
-    String answer =
-        decision.verdict() == Verdict.DENY
-            ? "Denied."
-            : gate.state == GateMemory.State.PASSED
-                ? "Approved. The run goes on."
-                : "Counted: %d of %d approvals. Still needed: %s."
-                    .formatted(
-                        gate.policy.orElseThrow().approvals().size() - gate.missing().size(),
-                        gate.policy.orElseThrow().approvals().size(),
-                        ValueText.approvers(gate.missing()));
-    run.clicks.count(decision.clickId(), decision.person(), answer);
+    run.clicks.count(decision.clickId(), decision.person(), answer(decision, run.gate(node)));
+  }
+
+  private static Text answer(DecisionRecord decision, GateMemory gate) {
+    if (decision.verdict() == Verdict.DENY) {
+      return Text.of("answer.denied");
+    }
+    int needed = gate.policy.orElseThrow().approvals().size();
+    return gate.state == GateMemory.State.PASSED
+        ? Text.of("answer.approved")
+        : Text.of(
+            "counted-of",
+            needed - gate.missing().size(),
+            needed,
+            ValueText.approvers(gate.missing()));
   }
 
   private void count(Node node, Signed<DecisionRecord> decision) {
@@ -205,7 +196,7 @@ final class GateDecisions {
 
   private void denied(Node node, DecisionRecord decision) {
     List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
-    String said = decision.person().name() + " denied it: " + decision.reason();
+    Text said = Text.of("run.denied", decision.person().name(), decision.reason());
     switch (node.gate().orElseThrow().onDenied()) {
       case UNDO -> {
         waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));

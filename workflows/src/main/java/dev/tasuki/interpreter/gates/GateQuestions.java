@@ -20,6 +20,7 @@ import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Occasion;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Prepares the questions of gates, opens them and closes them. */
 final class GateQuestions {
@@ -51,7 +53,7 @@ final class GateQuestions {
    * policy who may answer. The waiting step is the gate's own, or one inside whose approval is
    * void.
    */
-  void ask(Node node, Node waiter, List<String> differences) {
+  void ask(Node node, Node waiter, List<Text> differences) {
     GateMemory gate = run.gate(node);
     boolean asking = gate.asking();
     if (asking && differences.isEmpty() && node != waiter) {
@@ -64,10 +66,7 @@ final class GateQuestions {
     gate.waiters = new ArrayList<>(beside);
     join(gate, waiter);
     List<GateMemory.Part> before = gate.parts.isEmpty() ? gate.before : gate.parts;
-    gate.differences = new ArrayList<>(differences);
-    run.alertOver().filter(over -> !differences.contains(over)).ifPresent(gate.differences::add);
-    gate.resetSince = false;
-    gate.voided = Optional.empty();
+    gate.askAnew(Stream.concat(differences.stream(), run.alertOver().stream()).distinct().toList());
     gate.decisions = new ArrayList<>();
     gate.passed = Optional.empty();
     gate.parts = new ArrayList<>();
@@ -95,7 +94,7 @@ final class GateQuestions {
         continue;
       }
       if (trouble.isPresent()) {
-        cannotAsk(node, CallFailure.reported(trouble.get().code(), trouble.get().why()));
+        cannotAsk(node, CallFailure.reported(trouble.get().code(), trouble.get().whyText()));
       } else {
         List<GateMemory.Part> before = gate.before;
         gate.before = new ArrayList<>();
@@ -114,7 +113,7 @@ final class GateQuestions {
       }
     } catch (RunbookException e) {
       gate.state = GateMemory.State.CLOSED;
-      hold(node, e.error(), String.valueOf(e.getMessage()));
+      hold(node, e.error(), e.text());
       return;
     }
     if (gate.awaited.isEmpty()) {
@@ -147,7 +146,7 @@ final class GateQuestions {
       }
     } catch (RunbookException e) {
       gate.state = GateMemory.State.CLOSED;
-      hold(node, e.error(), String.valueOf(e.getMessage()));
+      hold(node, e.error(), e.text());
       return;
     }
     gate.risk = risk.word();
@@ -202,7 +201,7 @@ final class GateQuestions {
     };
   }
 
-  void hold(Node node, RunbookError code, String why) {
+  void hold(Node node, RunbookError code, Text why) {
     for (String waiter : run.gate(node).waiters) {
       run.ends.hold(run.tree.node(waiter), Hold.Kind.GATE, code, why, false);
     }
@@ -221,7 +220,12 @@ final class GateQuestions {
                 ? new GateMemory.Part(
                     path,
                     approvals.planned(
-                        seen, action, part.shown().input(), facts, look.effects(), look.fidelity()),
+                        seen,
+                        action,
+                        part.shown().input(),
+                        facts,
+                        look.effectTexts(),
+                        look.fidelity()),
                     part.input(),
                     part.deferred(),
                     facts,
@@ -246,10 +250,8 @@ final class GateQuestions {
       return;
     }
     close(node);
-    for (String waiter : run.gate(node).waiters) {
-      run.step(run.tree.node(waiter)).detail = "cannot be asked before " + seen.path + " is mended";
-    }
-    String why = "The question could not be prepared: " + failure.message();
+    run.sayOfWaiters(run.gate(node), Text.of("cannot-be-asked", seen.path));
+    Text why = Text.of("run.unprepared", failure.message());
     run.ends.hold(seen, Hold.Kind.GATE, failure.code(), why, false);
   }
 
@@ -273,7 +275,7 @@ final class GateQuestions {
       run.dryRun.notShown(node, failure.message());
       return;
     }
-    hold(node, failure.code(), "The question could not be prepared: " + failure.message());
+    hold(node, failure.code(), Text.of("run.unprepared", failure.message()));
   }
 
   private void open(Node node) {
@@ -290,7 +292,7 @@ final class GateQuestions {
     gate.opened = Optional.of(run.now);
     List<String> lines = new ArrayList<>();
     lines.add("question = " + gate.ask);
-    run.alertOver().ifPresent(lines::add);
+    run.alertOver().map(Text::english).ifPresent(lines::add);
     gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
     gate.asides = approvals.asides(node, gate.parts);
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
@@ -306,9 +308,7 @@ final class GateQuestions {
       return;
     }
     timers.begin(node);
-    for (String waiter : gate.waiters) {
-      run.step(run.tree.node(waiter)).detail = "waits for people: " + gate.ask;
-    }
+    run.sayOfWaiters(gate, Text.of("run.asks", gate.ask));
   }
 
   /** The walk that follows this event lets the waiting steps in: {@code Walker.atGate}. */
@@ -316,7 +316,7 @@ final class GateQuestions {
     gate.state = GateMemory.State.PASSED;
     gate.pass();
     gate.passed = Optional.of(run.now);
-    gate.waiters.forEach(waiter -> run.step(run.tree.node(waiter)).detail = "");
+    run.sayOfWaiters(gate, Text.EMPTY);
   }
 
   void expired(Node node) {
@@ -330,10 +330,12 @@ final class GateQuestions {
         node,
         RunbookError.QUESTION_CLOSED,
         gate.approved().isEmpty()
-            ? "Nobody who may decide answered in time. Silence is not a no: retry asks again."
-            : "Only %d of %d approvals came in time. Still needed: %s. Silence is not a no: retry asks again."
-                .formatted(
-                    needed - gate.missing().size(), needed, ValueText.approvers(gate.missing())));
+            ? Text.of("run.silence")
+            : Text.of(
+                "too-few-in-time",
+                needed - gate.missing().size(),
+                needed,
+                ValueText.approvers(gate.missing())));
   }
 
   /** No answer counts any more; what is under way for the question is dropped. */

@@ -6,6 +6,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ServiceCall;
 import dev.tasuki.interpreter.protocol.CallFailure;
 import dev.tasuki.interpreter.state.GateMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.BreakGlass;
@@ -36,37 +37,29 @@ final class GateReviews {
    */
   static void check(DecisionRecord decision, GateMemory gate) {
     if (decision.verdict() != Verdict.APPROVE) {
-      throw refused("a denial needs no break-glass; deny it in the ordinary way");
+      throw refused(Text.of("denial-needs-no"));
     }
     BreakGlass rule =
         gate.policy
             .orElseThrow()
             .breakGlass()
-            .orElseThrow(
-                () ->
-                    refused(
-                        "nobody passes this gate alone: its risk is "
-                            + gate.risk
-                            + ", and the policy has no break-glass for it"));
+            .orElseThrow(() -> refused(Text.of("nobody-passes-gate", gate.risk)));
     if (!decision.person().groups().contains(rule.group())) {
-      throw refused(
-          "\"" + decision.person().name() + "\" is not in " + rule.group() + ", who alone may");
+      throw refused(Text.of("not-who-alone", decision.person().name(), rule.group()));
     }
     if (decision.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "break-glass needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.glass"));
     }
   }
 
-  private static RunbookException refused(String why) {
+  private static RunbookException refused(Text why) {
     return new RunbookException(RunbookError.BREAK_GLASS_REFUSED, why);
   }
 
   void broken(Node node, DecisionRecord decision) {
     String person = decision.person().name();
     String review = run.gate(node).policy.orElseThrow().breakGlass().orElseThrow().review();
-    run.note(
-        "Break-glass at " + node.path + " by " + person + ": " + Run.cut(decision.reason(), 200));
+    run.note(Text.of("break-glass-at", node.path, person, Run.cut(decision.reason(), 200)));
     timers.page(node, "break-glass", List.of(review), "Break-glass by " + person);
     ask(node, decision, review);
   }
@@ -86,9 +79,7 @@ final class GateReviews {
 
   void contained(Node node) {
     ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
-    run.note(
-        "%s began without an approval, as policy says of containments; %s reviews it"
-            .formatted(node.path, rule.review()));
+    run.note(Text.of("began-without-approval", node.path, rule.review()));
     timers.page(node, "contain-first", List.of(rule.review()), "Begun without an approval");
     review(
         node,
@@ -131,13 +122,11 @@ final class GateReviews {
   }
 
   void reviewAsked() {
-    run.note("Another person reviews it by: tasuki review " + run.reference.workflowId());
+    run.note(Text.of("run.review", "tasuki review " + run.reference.workflowId()));
   }
 
   /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
   void reviewFailed(Node node, CallFailure failure) {
-    run.note(
-        "The review of the break-glass at %s could not be asked for, so ask for it by hand: %s"
-            .formatted(node.path, failure.message()));
+    run.note(Text.of("review-break-glass", node.path, failure.message()));
   }
 }

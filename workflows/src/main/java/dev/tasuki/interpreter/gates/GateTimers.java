@@ -7,6 +7,7 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ServiceCall;
 import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Purpose;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Occasion;
 import java.time.Duration;
 import java.util.List;
@@ -105,12 +106,9 @@ final class GateTimers {
   /** Who could not be paged is told to everybody. */
   void paged(Paged paged) {
     if (!paged.without().isEmpty()) {
-      run.note(
-          "No pager is configured for "
-              + String.join(", ", paged.without())
-              + "; whoever reads this, wake them.");
+      run.note(Text.of("run.pager", String.join(", ", paged.without())));
     }
-    paged.failed().forEach(failed -> run.note(failed.sentence()));
+    paged.failed().forEach(failed -> run.note(Text.unkeyed(failed.sentence())));
   }
 
   /** Nothing is waited for any more. */

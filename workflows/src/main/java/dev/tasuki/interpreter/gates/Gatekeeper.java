@@ -12,6 +12,7 @@ import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
@@ -51,7 +52,7 @@ public final class Gatekeeper {
         Purpose.PAGE,
         Paged.class,
         (_, paged) -> timers.paged(paged),
-        (_, failure) -> run.note("Not every group was paged: " + failure.message()));
+        (_, failure) -> run.note(Text.of("run.partly-paged", failure.message())));
     on.call(Purpose.REVIEW, Object.class, (_, _) -> reviews.reviewAsked(), reviews::reviewFailed);
   }
 
@@ -60,7 +61,7 @@ public final class Gatekeeper {
    *
    * @param waiter the gate's own step, or one inside whose approval is void
    */
-  public void ask(Node gate, Node waiter, List<String> differences) {
+  public void ask(Node gate, Node waiter, List<Text> differences) {
     questions.ask(gate, waiter, differences);
   }
 
@@ -79,7 +80,7 @@ public final class Gatekeeper {
     ask(
         gate,
         run.tree.node(run.gate(gate).waiters.getFirst()),
-        List.of("%s had it asked again by the current policy".formatted(person.name())));
+        List.of(Text.of("asked-again-by", person.name())));
   }
 
   public void premiseRead() {
@@ -105,9 +106,9 @@ public final class Gatekeeper {
       ask(gate, node, run.gate(gate).whyAskedAnew());
       return false;
     }
-    List<String> differences =
+    List<Text> differences =
         approvals.differences(gate, node, run.step(node).input, Optional.empty());
-    Optional<String> old = approvals.tooOld(gate);
+    Optional<Text> old = approvals.tooOld(gate);
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
       return false;
@@ -119,7 +120,7 @@ public final class Gatekeeper {
   public boolean confirmFacts(Node node, Look look) {
     StepMemory step = run.step(node);
     Node gate = node.gatekeeper().orElseThrow();
-    List<String> differences = approvals.differences(gate, node, step.input, Optional.of(look));
+    List<Text> differences = approvals.differences(gate, node, step.input, Optional.of(look));
     if (!differences.isEmpty()) {
       ask(gate, node, differences);
       return false;
@@ -173,7 +174,7 @@ public final class Gatekeeper {
               gate.parts.stream().map(GateMemory.Part::shown).toList(),
               gate.policy.orElseThrow().approvals(),
               gate.approved().stream().map(Person::name).toList(),
-              gate.differences,
+              Text.inEnglish(gate.differences()),
               gate.opened.orElse(Instant.EPOCH),
               gate.expires.orElse(Instant.EPOCH),
               gate.reminders,
@@ -181,7 +182,8 @@ public final class Gatekeeper {
               GateDecisions.toType(run, node, gate),
               gate.asides.stream().map(CoveredCleanup::shown).toList(),
               excluded,
-              gate.missing()));
+              gate.missing(),
+              gate.differences()));
     }
     return shown;
   }

@@ -10,6 +10,7 @@ import dev.tasuki.interpreter.context.Walk;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.PremiseMemory;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -42,9 +43,9 @@ public final class Guards {
      *
      * @param guard its id; empty where it could not be given what it takes
      */
-    record Fails(RunbookError code, String guard, String detail) implements Reading {
-      String inWords() {
-        return guard.isEmpty() ? detail : "The guard " + guard + " says: " + detail;
+    record Fails(RunbookError code, String guard, Text detail) implements Reading {
+      Text inWords() {
+        return guard.isEmpty() ? detail : Text.of("run.guard", guard, detail);
       }
     }
   }
@@ -100,7 +101,7 @@ public final class Guards {
     }
     Optional<String> other = run.memory.guarding.filter(path -> !path.equals(node.path));
     if (other.isPresent()) {
-      run.step(node).detail = "guards are read for " + other.get() + " first";
+      run.step(node).say(Text.of("guards-are-read-first", other.get()));
       return false;
     }
     run.memory.guarding = Optional.of(node.path);
@@ -128,7 +129,7 @@ public final class Guards {
     }
     step.premise = 0;
     Optional<PremiseMemory.Trouble> trouble = premise.trouble();
-    trouble.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.why(), false));
+    trouble.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
     return trouble.isEmpty();
   }
 
@@ -141,7 +142,7 @@ public final class Guards {
       try {
         give(guard, covers.get(i));
       } catch (RunbookException e) {
-        return new Reading.Fails(e.error(), "", String.valueOf(e.getMessage()));
+        return new Reading.Fails(e.error(), "", e.text());
       }
       if (!walk.advance(guard)) {
         return new Reading.UnderWay();
@@ -149,7 +150,9 @@ public final class Guards {
       StepMemory read = run.step(guard);
       if (read.state() != StepState.DONE) {
         return new Reading.Fails(
-            read.code.orElse(RunbookError.ASSERT_FAILED), run.tree.guard(guard).id(), read.detail);
+            read.code.orElse(RunbookError.ASSERT_FAILED),
+            run.tree.guard(guard).id(),
+            read.detail());
       }
     }
     return new Reading.Passes();

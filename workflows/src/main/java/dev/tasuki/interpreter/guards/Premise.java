@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.context.Walk;
 import dev.tasuki.interpreter.state.PremiseMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.RunState;
@@ -102,12 +103,15 @@ final class Premise {
           forget();
           run.end(
               RunState.NO_ACTION,
-              "There is nothing left to do: " + Run.cut(fails.detail(), 500),
+              Text.of("there-nothing-left", Run.cut(fails.detail(), 500)),
               true);
           return true;
         }
         case Guards.Reading.Fails fails ->
-            over(Optional.of(new PremiseMemory.Trouble(fails.code(), fails.inWords())));
+            over(
+                Optional.of(
+                    new PremiseMemory.Trouble(
+                        fails.code(), fails.inWords().english(), fails.inWords())));
       }
     }
     return true;

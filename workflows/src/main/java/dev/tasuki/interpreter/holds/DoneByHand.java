@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.context.StepBindings;
 import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.CommandRecord;
@@ -36,21 +37,17 @@ final class DoneByHand {
     if (command.proof().length() > CommandRecord.LONGEST_PROOF) {
       throw new RunbookException(
           RunbookError.PROOF_MISSING,
-          "the proof has %s characters; name where it can be seen in at most %s"
-              .formatted(command.proof().length(), CommandRecord.LONGEST_PROOF));
+          Text.of("proof-characters-name", command.proof().length(), CommandRecord.LONGEST_PROOF));
     }
     if (HeldInputs.proofNeeded(hold) && command.proof().isBlank()) {
-      throw new RunbookException(
-          RunbookError.PROOF_MISSING,
-          "done by hand needs a proof: where it can be seen, such as a ticket or a URL");
+      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("done-by-hand"));
     }
     boolean fillable =
         node.step instanceof Step.Action && !node.aside() && hold.kind() != Hold.Kind.DEBT;
     if (!fillable) {
       if (!command.fields().isEmpty()) {
         throw new RunbookException(
-            RunbookError.PARAMETER_INVALID,
-            "nothing is read of what \"" + node.path + "\" gives; say done without fields");
+            RunbookError.PARAMETER_INVALID, Text.of("nothing-read-what", node.path));
       }
       return;
     }
@@ -78,7 +75,7 @@ final class DoneByHand {
             : step.value.map(Kept::read).orElse(null));
   }
 
-  String carryOut(Node node, CommandRecord command) {
+  Text carryOut(Node node, CommandRecord command) {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
     boolean debt = hold.kind() == Hold.Kind.DEBT;
@@ -89,9 +86,9 @@ final class DoneByHand {
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
     if (debt) {
-      run.over(node, StepState.DONE, "done by hand by " + said);
+      run.over(node, StepState.DONE, Text.of("done-by-hand-by", said));
       unwinder.doneByHand(node);
-      return "Noted: it was done by hand.";
+      return Text.of("answer.hand");
     }
     if (node.step instanceof Step.Action && !node.aside()) {
       fill(node, step, command);
@@ -100,8 +97,8 @@ final class DoneByHand {
       }
     }
     boolean happened = hold.unknown();
-    run.over(node, StepState.DONE, (happened ? "it happened, says " : "done by hand by ") + said);
-    return happened ? "Noted: it happened." : "Noted: it was done by hand.";
+    run.over(node, StepState.DONE, Text.of(happened ? "happened-says" : "done-by-hand-by", said));
+    return Text.of(happened ? "answer.happened" : "answer.hand");
   }
 
   private void fill(Node node, StepMemory step, CommandRecord command) {

@@ -16,6 +16,7 @@ import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +59,7 @@ public final class HeldSteps {
     }
     if (run.memory.outcome.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD, "the run is over: " + run.memory.outcome.get().word());
+          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
     if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
@@ -66,18 +67,15 @@ public final class HeldSteps {
     }
     if (command.wayOn() != WayOn.RETRY && command.reason().isBlank()) {
       throw new RunbookException(
-          RunbookError.REASON_MISSING,
-          command.wayOn().word() + " needs a reason; say why in one sentence");
+          RunbookError.REASON_MISSING, Text.of("refused.why", command.wayOn().word()));
     }
     if (!command.proof().isEmpty() && command.wayOn() != WayOn.DONE) {
       throw new RunbookException(
-          RunbookError.PROOF_MISSING, "only done takes a proof, not " + command.wayOn().word());
+          RunbookError.PROOF_MISSING, Text.of("only-done-takes", command.wayOn().word()));
     }
     boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(false);
     if (abort && command.undo() && undoing && !unknownAt(command.step())) {
-      throw new RunbookException(
-          RunbookError.NOT_HELD,
-          "an undo is under way already; abort without undo leaves things as they are");
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("undo-under-way"));
     }
   }
 
@@ -98,23 +96,21 @@ public final class HeldSteps {
     Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
     if (hold.isEmpty()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD,
-          "nothing is held at \"" + command.step() + "\"; held: " + heldSteps());
+          RunbookError.NOT_HELD, Text.of("refused.held", command.step(), heldSteps()));
     }
     if (hold.get().revision() != command.revision()) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
-          "\"%s\" has been held anew since (revision %s, not %s); look at it again"
-              .formatted(command.step(), hold.get().revision(), command.revision()));
+          Text.of("been-held-anew", command.step(), hold.get().revision(), command.revision()));
     }
     if (!hold.get().ways().contains(command.wayOn())) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
-          "\"%s\" does not offer %s; it offers %s"
-              .formatted(
-                  command.step(),
-                  command.wayOn().word(),
-                  String.join(", ", hold.get().ways().stream().map(WayOn::word).toList())));
+          Text.of(
+              "refused.way",
+              command.step(),
+              command.wayOn().word(),
+              String.join(", ", hold.get().ways().stream().map(WayOn::word).toList())));
     }
     if (command.wayOn() == WayOn.PASS) {
       checkPass(command, run.step(run.tree.node(command.step())));
@@ -128,10 +124,7 @@ public final class HeldSteps {
               .allMatch(p -> Quorum.mayDecide(p, command.person()));
       if (!approver) {
         throw new RunbookException(
-            RunbookError.NOT_APPROVER,
-            "\""
-                + command.step()
-                + "\" verifies a change; only who may approve it may pass over this");
+            RunbookError.NOT_APPROVER, Text.of("verifies-change-only", command.step()));
       }
     }
     Node node = run.tree.node(command.step());
@@ -142,7 +135,7 @@ public final class HeldSteps {
         if (!command.fields().isEmpty()) {
           throw new RunbookException(
               RunbookError.PARAMETER_INVALID,
-              command.wayOn().word() + " takes no fields; " + command.fields().keySet());
+              Text.of("takes-no-fields", command.wayOn().word(), command.fields().keySet()));
         }
       }
     }
@@ -172,13 +165,11 @@ public final class HeldSteps {
     if (!Quorum.inAny(command.person(), approvers)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\"%s\" is in none of the groups that may let something pass this freeze: %s"
-              .formatted(name, String.join(", ", approvers)));
+          Text.of("none-groups-may-let", name, String.join(", ", approvers)));
     }
     if (name.equals(run.start.body().requester().name())) {
       throw new RunbookException(
-          RunbookError.REQUESTER_EXCLUDED,
-          "\"%s\" asked for this run; somebody else has to let it pass".formatted(name));
+          RunbookError.REQUESTER_EXCLUDED, Text.of("asked-run-somebody", name));
     }
   }
 
@@ -209,11 +200,11 @@ public final class HeldSteps {
     }
     if (asksAgain(command)) {
       gates.askByCurrentPolicy(run.tree.node(command.step()), command.person());
-      run.clicks.count(command.clickId(), command.person(), "Asked again by the current policy.");
+      run.clicks.count(command.clickId(), command.person(), Text.of("asked-again"));
       return;
     }
     attempts.forgetFreeze(command.step());
-    String answer =
+    Text answer =
         switch (command.wayOn()) {
           case RETRY -> retries.carryOut(run.tree.node(command.step()), order);
           case SKIP -> skip(run.tree.node(command.step()), command);
@@ -243,48 +234,45 @@ public final class HeldSteps {
             true));
   }
 
-  private String pass(Node node, Signed<CommandRecord> order) {
+  private Text pass(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
     step.pass = Optional.of(order);
     run.note(
-        "%s let %s pass a freeze: %s"
-            .formatted(order.body().person().name(), node.path, order.body().reason()));
+        Text.of("let-pass-freeze", order.body().person().name(), node.path, order.body().reason()));
     attempts.goOn(node);
-    return "It is tried in spite of the freeze.";
+    return Text.of("answer.freeze");
   }
 
-  private String skip(Node node, CommandRecord command) {
+  private Text skip(Node node, CommandRecord command) {
     StepMemory step = run.step(node);
     String said = command.person().name() + ": " + command.reason();
     if (step.unknown) {
       if (step.attempts == 1) {
         step.began = false;
       }
-      run.ends.stopped(node, "did not happen, says " + said);
-      return "Noted: it did not happen.";
+      run.ends.stopped(node, Text.of("did-not-happen", said));
+      return Text.of("answer.not");
     }
-    run.over(node, StepState.SKIPPED, "skipped by " + said);
-    return "Skipped.";
+    run.over(node, StepState.SKIPPED, Text.of("skipped-by", said));
+    return Text.of("answer.skipped");
   }
 
   /** What nobody knows the outcome of is asked about first; what runs beside is awaited. */
-  private String undo(CommandRecord command) {
-    String message = "Undone by " + command.person().name() + ": " + command.reason();
+  private Text undo(CommandRecord command) {
+    Text message = Text.of("run.undone", command.person().name(), command.reason());
     run.end(RunState.FAILED, message, true);
-    return "What was done is undone; then the run ends as failed.";
+    return Text.of("answer.undone");
   }
 
-  private String abort(CommandRecord command) {
-    String message = "Aborted by " + command.person().name() + ": " + command.reason();
+  private Text abort(CommandRecord command) {
+    Text message = Text.of("run.aborted", command.person().name(), command.reason());
     boolean undo = command.undo();
     run.stop(RunState.ABORTED, message, undo);
     run.tree
         .find(command.step())
         .filter(n -> run.step(n).unknown && !n.aside() && !n.root())
-        .ifPresent(n -> run.ends.stopped(n, "outcome unknown; counted as if it happened"));
-    return undo
-        ? "What was done is undone; then the run ends."
-        : "The run ends; nothing is undone.";
+        .ifPresent(n -> run.ends.stopped(n, Text.of("outcome-unknown-counted")));
+    return Text.of(undo ? "answer.undo" : "answer.left");
   }
 
   public List<RunView.Held> shown() {
@@ -307,6 +295,7 @@ public final class HeldSteps {
         action ? heldInputs.input(node) : new TreeMap<>(),
         hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
         heldInputs.needed(node, hold),
-        HeldInputs.proofNeeded(hold));
+        HeldInputs.proofNeeded(hold),
+        hold.whyText());
   }
 }

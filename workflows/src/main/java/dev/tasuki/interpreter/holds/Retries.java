@@ -13,11 +13,13 @@ import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.Signed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,31 +57,31 @@ final class Retries {
     for (String constant : run.facts(node).chosenBy()) {
       if (command.fields().containsKey(constant)) {
         throw new RunbookException(
-            RunbookError.PARAMETER_INVALID,
-            "the input \""
-                + constant
-                + "\" decides what the action does and cannot be changed; undo or abort, and start"
-                + " a runbook that does the other thing");
+            RunbookError.PARAMETER_INVALID, Text.of("input-decides-what", constant));
       }
     }
   }
 
-  String carryOut(Node node, Signed<CommandRecord> order) {
+  Text carryOut(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
     Hold hold = step.hold.orElseThrow();
     step.hold = Optional.empty();
-    step.detail = "";
+    step.say(Text.EMPTY);
     step.showRunning();
     if (!order.body().fields().isEmpty()) {
       changed(node, step, order);
       if (hold.kind() == Hold.Kind.GATE) {
         gates.askAgain(node);
       }
-      return "Tried again with other inputs. What they change under a gate is asked anew."
-          + unchanged(node, order.body());
+      List<Text> said = new ArrayList<>(List.of(Text.of("answer.again.inputs")));
+      for (Text note : unchanged(node, order.body())) {
+        run.note(note);
+        said.add(Text.of("mind-that", note));
+      }
+      return Text.join(" ", said);
     }
     again(node, step, hold);
-    return "Tried again.";
+    return Text.of("answer.again");
   }
 
   private void changed(Node node, StepMemory step, Signed<CommandRecord> order) {
@@ -92,18 +94,21 @@ final class Retries {
     step.change(order, step.began && run.tree.changes(node));
     run.memory.changers.add(command.person().name());
     run.note(
-        "%s changed inputs of %s at %s: %s"
-            .formatted(
-                command.person().name(), node.path, command.at(), ValueText.of(command.fields())));
+        Text.of(
+            "changed-inputs-at",
+            command.person().name(),
+            node.path,
+            command.at(),
+            ValueText.of(command.fields())));
     fresh(node, step);
   }
 
   /** The steps to come that the runbook gives the same as this one, and that keep it. */
-  private String unchanged(Node node, CommandRecord command) {
+  private List<Text> unchanged(Node node, CommandRecord command) {
     SortedMap<String, Object> with = node.action().with();
-    StringBuilder said = new StringBuilder();
+    List<Text> notes = new ArrayList<>();
     if (!run.memory.follows(RuleChange.RETRY_NAMES_UNCHANGED_STEPS)) {
-      return "";
+      return notes;
     }
     for (String input : command.fields().keySet()) {
       Object written = with.get(input);
@@ -114,14 +119,12 @@ final class Retries {
               .map(other -> other.path)
               .toList();
       if (!keep.isEmpty()) {
-        String text =
-            "%s is changed for %s alone; these steps keep what the runbook gives them: %s"
-                .formatted(input, node.path, Run.cut(String.join(", ", keep), 150));
-        run.note(text);
-        said.append(" Mind that ").append(text).append('.');
+        notes.add(
+            Text.of(
+                "changed-alone-these", input, node.path, Run.cut(String.join(", ", keep), 150)));
       }
     }
-    return said.toString();
+    return notes;
   }
 
   /** Only what depends on something can be meant to be the same. */
@@ -187,9 +190,7 @@ final class Retries {
         .ifPresent(
             gate -> {
               gate.state = GateMemory.State.CLOSED;
-              gate.voided =
-                  Optional.of(
-                      change.path + " was accepted and failed later; it would be started anew");
+              gate.voidApprovals(Text.of("run.accepted", change.path));
             });
     StepMemory begun = run.step(change);
     begun.hint = Optional.empty();

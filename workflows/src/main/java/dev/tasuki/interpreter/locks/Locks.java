@@ -17,6 +17,7 @@ import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -74,7 +75,7 @@ public final class Locks {
       }
       return true;
     } catch (RunbookException e) {
-      run.ends.hold(node, Hold.Kind.STEP, e.error(), String.valueOf(e.getMessage()), false);
+      run.ends.hold(node, Hold.Kind.STEP, e.error(), e.text(), false);
       return false;
     }
   }
@@ -147,23 +148,20 @@ public final class Locks {
     return true;
   }
 
-  private String waiting() {
-    List<String> missing =
+  private Text waiting() {
+    List<Text> missing =
         run.memory.locks.entrySet().stream()
             .filter(e -> !e.getValue().held)
-            .map(e -> e.getKey() + place(e.getValue()))
+            .map(e -> withPlace(e.getKey(), e.getValue()))
             .toList();
-    return "waits for the lock " + String.join(", ", missing);
+    return Text.of("run.lock", Text.join(", ", missing));
   }
 
-  private static String place(LockMemory lock) {
+  private static Text withPlace(String key, LockMemory lock) {
+    Text holder = lock.holder.map(Text::literal).orElse(Text.of("nobody-yet"));
     return lock.place == 0
-        ? ""
-        : " (number "
-            + lock.place
-            + " in the queue when it asked; held by "
-            + lock.holder.orElse("nobody yet")
-            + ")";
+        ? Text.literal(key)
+        : Text.of("number-queue-when", key, lock.place, holder);
   }
 
   /** What a lock says. */
@@ -195,11 +193,9 @@ public final class Locks {
         run.tree.body().stream()
             .map(run::step)
             .filter(step -> step.phase() instanceof StepPhase.Locking)
-            .forEach(step -> step.detail = waiting());
+            .forEach(step -> step.say(waiting()));
       }
-      case FULL ->
-          late(
-              news.key(), "As many runs as may wait for the lock " + news.key() + " wait already.");
+      case FULL -> late(news.key(), Text.of("as-many-runs", news.key()));
     }
   }
 
@@ -222,7 +218,7 @@ public final class Locks {
   }
 
   /** It was not to be had: whoever waits for this one is held, and retry asks again. */
-  private void late(String key, String why) {
+  private void late(String key, Text why) {
     forget(key);
     for (Node node : run.tree.body()) {
       if (run.step(node).phase() instanceof StepPhase.Locking && wants(node, key)) {
@@ -243,12 +239,12 @@ public final class Locks {
   }
 
   private void late(String key) {
-    late(key, "The lock " + key + " was not free within " + ValueText.of(LONGEST) + ".");
+    late(key, Text.of("run.lock.long", key, ValueText.of(LONGEST)));
   }
 
   /** The request itself did not come through. */
   private void failed(String key, CallFailure failure) {
-    late(key, "The lock " + key + " could not be asked for: " + failure.message());
+    late(key, Text.of("lock-could-not", key, failure.message()));
   }
 
   void forget(String key) {
@@ -279,7 +275,7 @@ public final class Locks {
                       Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false))
           || ready(node);
     } catch (RunbookException e) {
-      run.note("A lock of " + node.path + " has no name any more: " + e.getMessage());
+      run.note(Text.of("lock-no-name", node.path, e.text()));
       return true;
     }
   }

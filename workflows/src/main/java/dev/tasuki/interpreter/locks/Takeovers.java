@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.state.GateMemory;
 import dev.tasuki.interpreter.state.LockMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.TakeRecord;
@@ -36,15 +37,14 @@ final class Takeovers {
       return;
     }
     if (take.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "to take a lock needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.lock"));
     }
     LockMemory lock = run.memory.locks.get(take.key());
     if (lock == null || !lock.held || run.memory.outcome.isPresent()) {
-      throw kept("this run does not have the lock \"" + Run.cut(take.key(), 200) + "\" now");
+      throw kept(Text.of("run-does-not", Run.cut(take.key(), 200)));
     }
     if (lock.holder.isPresent()) {
-      throw kept("this run has the lock with " + lock.holder.get() + ", which waits for it");
+      throw kept(Text.of("run-lock-with", lock.holder.get()));
     }
     List<Node> users = users(lock);
     Optional<String> busy =
@@ -55,10 +55,10 @@ final class Takeovers {
             .map(run::label)
             .findFirst();
     if (busy.isPresent()) {
-      throw kept("the run is at work under it: " + busy.get() + "; wait for it, or abort the run");
+      throw kept(Text.of("run-at-work", busy.get()));
     }
     if (users.stream().noneMatch(this::waitsForPeople)) {
-      throw kept("the run waits for no person under it; it gives the lock back by itself");
+      throw kept(Text.of("run-waits-no"));
     }
   }
 
@@ -66,7 +66,7 @@ final class Takeovers {
     return lock.users().map(run.tree::node).toList();
   }
 
-  private static RunbookException kept(String why) {
+  private static RunbookException kept(Text why) {
     return new RunbookException(RunbookError.LOCK_KEPT, why);
   }
 
@@ -92,9 +92,8 @@ final class Takeovers {
 
   /** What was asked, or approved, under the lock counts no more. */
   void carryOut(TakeRecord take) {
-    String by =
-        "The lock %s was taken by %s: %s"
-            .formatted(take.key(), take.person().name(), Run.cut(take.reason(), 200));
+    Text by =
+        Text.of("lock-taken-by", take.key(), take.person().name(), Run.cut(take.reason(), 200));
     List<Node> users = users(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow());
     locks.forget(take.key());
     for (String path : List.copyOf(run.memory.gates.keySet())) {
@@ -104,10 +103,10 @@ final class Takeovers {
       }
     }
     run.note(by);
-    run.clicks.count(take.clickId(), take.person(), "Taken. The run that waits next has it now.");
+    run.clicks.count(take.clickId(), take.person(), Text.of("answer.lock"));
   }
 
-  private void close(Node node, String why) {
+  private void close(Node node, Text why) {
     GateMemory gate = run.gate(node);
     switch (gate.state) {
       case OPEN, PREPARING -> {
@@ -117,11 +116,11 @@ final class Takeovers {
             .map(run::step)
             .filter(step -> step.phase() instanceof StepPhase.AtGate)
             .forEach(Takeovers::again);
-        gate.voided = Optional.of(why);
+        gate.voidApprovals(why);
       }
       case PASSED -> {
         gate.state = GateMemory.State.CLOSED;
-        gate.voided = Optional.of(why);
+        gate.voidApprovals(why);
       }
       case DENIED, CLOSED -> {}
     }
@@ -129,7 +128,7 @@ final class Takeovers {
 
   /** By its way in, where the lock is asked for. */
   private static void again(StepMemory step) {
-    step.detail = "";
+    step.say(Text.EMPTY);
     if (step.attempts == 0) {
       step.backToStart();
     } else {

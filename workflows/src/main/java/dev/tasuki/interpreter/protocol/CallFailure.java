@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter.protocol;
 
 import dev.tasuki.attempt.Standstill;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.SortedMap;
  */
 public record CallFailure(
     RunbookError code,
-    String message,
+    Text message,
     boolean neverStarted,
     boolean lost,
     Optional<Duration> delay,
@@ -30,7 +31,7 @@ public record CallFailure(
   /** A failure that no reset and no switch has to do with. */
   public CallFailure(
       RunbookError code,
-      String message,
+      Text message,
       boolean neverStarted,
       boolean lost,
       Optional<Duration> delay,
@@ -39,12 +40,12 @@ public record CallFailure(
   }
 
   /** A failure that the hand itself reported. */
-  public static CallFailure reported(RunbookError code, String message) {
+  public static CallFailure reported(RunbookError code, Text message) {
     return new CallFailure(code, message, false, false, Optional.empty(), Optional.empty());
   }
 
   /** A failure of a hand that surely changed nothing. */
-  public static CallFailure refused(RunbookError code, String message) {
+  public static CallFailure refused(RunbookError code, Text message) {
     return new CallFailure(
         code,
         message,
@@ -55,6 +56,10 @@ public record CallFailure(
         Optional.empty(),
         Optional.empty(),
         true);
+  }
+
+  public Text withCode() {
+    return Text.join(" ", code.id(), message);
   }
 
   /** Whether nobody knows what the attempt did. */

@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter.protocol;
 
 import dev.tasuki.attempt.LockNews;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.AnswerRecord;
 import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.DecisionRecord;
@@ -54,7 +55,7 @@ public sealed interface Event {
       String id,
       String runId,
       RunState outcome,
-      String message,
+      Text message,
       SortedMap<String, Object> outputs,
       List<String> left)
       implements Event {}

@@ -1,5 +1,6 @@
 package dev.tasuki.interpreter.protocol;
 
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.StartRecord;
@@ -79,6 +80,6 @@ public sealed interface RunOrder {
    * @param left paths of the changes that could be taken back and were not
    */
   record Finish(
-      RunState outcome, String message, SortedMap<String, Object> outputs, List<String> left)
+      RunState outcome, Text message, SortedMap<String, Object> outputs, List<String> left)
       implements RunOrder {}
 }

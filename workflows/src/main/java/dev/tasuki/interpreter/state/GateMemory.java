@@ -7,6 +7,8 @@ import dev.tasuki.attempt.GatePolicy;
 import dev.tasuki.attempt.GateProof;
 import dev.tasuki.attempt.GateQuestion;
 import dev.tasuki.attempt.GateStep;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Person;
@@ -24,8 +26,7 @@ import java.util.TreeMap;
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class GateMemory {
-  public static final String RESET =
-      "the run was set back to an earlier point; approvals from before count no more";
+  public static final Text RESET = Text.of("run-set-back");
 
   public enum State {
     /** Looks and policy are awaited. */
@@ -100,9 +101,12 @@ public final class GateMemory {
   public boolean resetSince;
 
   /** What else happened since, so that approvals from before count no more. */
-  public Optional<String> voided = Optional.empty();
+  private Optional<String> voided = Optional.empty();
 
-  public List<String> differences = new ArrayList<>();
+  @Beside private Text voidedText = Text.EMPTY;
+
+  private List<String> differences = List.of();
+  @Beside private List<Text> differenceTexts = List.of();
   public List<Signed<DecisionRecord>> decisions = new ArrayList<>();
   public Optional<Instant> opened = Optional.empty();
   public Optional<Instant> expires = Optional.empty();
@@ -199,7 +203,28 @@ public final class GateMemory {
   }
 
   /** Why a gate that had been passed is asked anew. */
-  public List<String> whyAskedAnew() {
-    return resetSince ? List.of(RESET) : voided.stream().toList();
+  public List<Text> whyAskedAnew() {
+    return resetSince
+        ? List.of(RESET)
+        : voided.map(why -> Text.beside(why, voidedText)).stream().toList();
+  }
+
+  /** Approvals from before count no more. */
+  public void voidApprovals(Text why) {
+    voided = Optional.of(why.english());
+    voidedText = why;
+  }
+
+  /** What has changed since it was last asked. */
+  public List<Text> differences() {
+    return Text.beside(differences, differenceTexts);
+  }
+
+  public void askAnew(List<Text> changed) {
+    differences = Text.inEnglish(changed);
+    differenceTexts = changed;
+    resetSince = false;
+    voided = Optional.empty();
+    voidedText = Text.EMPTY;
   }
 }

@@ -1,6 +1,8 @@
 package dev.tasuki.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import java.time.Instant;
@@ -14,8 +16,10 @@ public record Hold(
     String why,
     boolean unknown,
     List<WayOn> ways,
-    Instant since) {
+    Instant since,
+    @Beside Text whyText) {
   public Hold {
+    whyText = Text.beside(why, whyText);
     ways = List.copyOf(ways);
   }
 

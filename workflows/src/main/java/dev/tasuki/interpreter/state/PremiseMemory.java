@@ -1,6 +1,8 @@
 package dev.tasuki.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,5 +28,9 @@ public final class PremiseMemory {
   public List<String> gates = new ArrayList<>();
 
   /** Why a reading gave no answer. */
-  public record Trouble(RunbookError code, String why) {}
+  public record Trouble(RunbookError code, String why, @Beside Text whyText) {
+    public Trouble {
+      whyText = Text.beside(why, whyText);
+    }
+  }
 }

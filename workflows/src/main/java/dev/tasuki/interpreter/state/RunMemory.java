@@ -1,6 +1,8 @@
 package dev.tasuki.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
@@ -15,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Everything that a run remembers; data only, so that it can be carried on elsewhere as JSON. */
 @JsonFields
@@ -48,7 +51,8 @@ public final class RunMemory {
   public Optional<Ending> ending = Optional.empty();
   public boolean unwinding;
   public Optional<RunState> outcome = Optional.empty();
-  public String message = "";
+  private String message = "";
+  @Beside private Text messageText = Text.EMPTY;
 
   /** Click and person → what they were told; kept so that a click sent again counts once. */
   public SortedMap<String, String> clicks = new TreeMap<>();
@@ -59,7 +63,8 @@ public final class RunMemory {
   /** How many earlier ones are no longer among {@link #orders}. */
   public int ordersLeftOut;
 
-  public List<String> notes = new ArrayList<>();
+  private List<String> notes = List.of();
+  @Beside private List<Text> noteTexts = List.of();
 
   /** Names of those who changed an input of a step: who does so approves nothing after it. */
   public SortedSet<String> changers = new TreeSet<>();
@@ -92,6 +97,26 @@ public final class RunMemory {
   /** From when max-duration counts. */
   public Optional<Instant> durationFrom = Optional.empty();
 
+  /** How it ended. */
+  public Text message() {
+    return Text.beside(message, messageText);
+  }
+
+  public void end(RunState how, Text result) {
+    outcome = Optional.of(how);
+    message = result.english();
+    messageText = result;
+  }
+
+  public List<Text> notes() {
+    return Text.beside(notes, noteTexts);
+  }
+
+  public void addNote(Text note) {
+    noteTexts = Stream.concat(notes().stream(), Stream.of(note)).toList();
+    notes = Text.inEnglish(noteTexts);
+  }
+
   /** See {@link Ending#leave}. */
   public boolean leaves() {
     return ending.map(Ending::leave).orElse(false);
@@ -114,7 +139,16 @@ public final class RunMemory {
    * @param undo whether what was done is undone first
    * @param stop whether a person wants it: what runs is asked to stop; otherwise it is awaited
    */
-  public record Ending(RunState outcome, String message, boolean undo, boolean stop) {
+  public record Ending(
+      RunState outcome, String message, boolean undo, boolean stop, @Beside Text messageText) {
+    public Ending {
+      messageText = Text.beside(message, messageText);
+    }
+
+    public Ending(RunState outcome, Text message, boolean undo, boolean stop) {
+      this(outcome, message.english(), undo, stop, message);
+    }
+
     /** Everything stays as it is; not even a {@code finally} runs. */
     public boolean leave() {
       return stop && !undo;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.attempt.Standstill;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.interpreter.protocol.CallFailure;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.CommandRecord;
 import dev.tasuki.record.Signed;
@@ -23,9 +25,9 @@ import java.util.TreeSet;
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class StepMemory {
-  private static final String PREPARING = "the question is being prepared";
+  private static final Text PREPARING = Text.of("run.preparing");
 
-  private static final String GUARDING = "guards are read";
+  private static final Text GUARDING = Text.of("guards-are-read");
 
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();
@@ -122,7 +124,8 @@ public final class StepMemory {
 
   public Optional<Hold> hold = Optional.empty();
   public int holds;
-  public String detail = "";
+  private String detail = "";
+  @Beside private Text detailText = Text.EMPTY;
   public Optional<RunbookError> code = Optional.empty();
 
   /** What the last attempt that failed was told, also where its time ran out later. */
@@ -165,6 +168,16 @@ public final class StepMemory {
 
   /** Of a held step that is tried again: the one that is repeated first. */
   public Optional<String> reread = Optional.empty();
+
+  /** What a user should know of its state, in one line. */
+  public Text detail() {
+    return Text.beside(detail, detailText);
+  }
+
+  public void say(Text line) {
+    detail = line.english();
+    detailText = line;
+  }
 
   public boolean over() {
     return phase instanceof StepPhase.Over;
@@ -236,7 +249,7 @@ public final class StepMemory {
     phase = new StepPhase.Idle();
   }
 
-  public void waitForLock(String why) {
+  public void waitForLock(Text why) {
     move(new StepPhase.Locking(), unknownOr(StepState.WAITING), why);
   }
 
@@ -267,10 +280,13 @@ public final class StepMemory {
 
   public void goInside() {
     entered = true;
-    move(new StepPhase.Inside(), StepState.RUNNING, detail.equals(GUARDING) ? "" : detail);
+    move(
+        new StepPhase.Inside(),
+        StepState.RUNNING,
+        detail().equals(GUARDING) ? Text.EMPTY : detail());
   }
 
-  public void waitAtForm(String why) {
+  public void waitAtForm(Text why) {
     move(new StepPhase.AtForm(), StepState.WAITING, why);
   }
 
@@ -292,14 +308,14 @@ public final class StepMemory {
   }
 
   public void probe(String call) {
-    move(new StepPhase.Probing(call), state, "finds out whether the lost attempt happened");
+    move(new StepPhase.Probing(call), state, Text.of("run.looks"));
   }
 
   public void seal(String call) {
-    move(new StepPhase.Sealing(call), state, "its evidence is being stored");
+    move(new StepPhase.Sealing(call), state, Text.of("evidence-being-stored"));
   }
 
-  public void standStill(String why) {
+  public void standStill(Text why) {
     move(new StepPhase.Switched(), unknownOr(StepState.WAITING), why);
   }
 
@@ -308,42 +324,42 @@ public final class StepMemory {
     holds = why.revision();
     unknown = why.unknown();
     code = Optional.of(why.code());
-    move(new StepPhase.Holding(), unknownOr(StepState.HELD), detail);
+    move(new StepPhase.Holding(), unknownOr(StepState.HELD), detail());
   }
 
   /** The run ends, and takes no more orders. */
   public void dropHold() {
     hold = Optional.empty();
     if (phase instanceof StepPhase.Holding) {
-      move(new StepPhase.Over(), unknownOr(StepState.FAILED), detail);
+      move(new StepPhase.Over(), unknownOr(StepState.FAILED), detail());
     }
   }
 
   /** The next walk begins it anew. */
   public void backToStart() {
-    move(new StepPhase.Idle(), StepState.PENDING, detail);
+    move(new StepPhase.Idle(), StepState.PENDING, detail());
   }
 
   /** The same, but one that has begun to act is not shown as pending. */
   public void comeToRest() {
-    move(new StepPhase.Idle(), began ? state : StepState.PENDING, detail);
+    move(new StepPhase.Idle(), began ? state : StepState.PENDING, detail());
   }
 
-  public void leave(StepState outcome, String why) {
+  public void leave(StepState outcome, Text why) {
     hold = Optional.empty();
-    move(new StepPhase.Leaving(outcome, why), state, "leaving");
+    move(new StepPhase.Leaving(outcome, why.english(), why), state, Text.of("step.leaving"));
   }
 
-  public void end(StepState outcome, String why, Instant now) {
+  public void end(StepState outcome, Text why, Instant now) {
     hold = Optional.empty();
     ended = Optional.of(now);
-    move(new StepPhase.Over(), outcome, why.equals(PREPARING) ? "" : why);
+    move(new StepPhase.Over(), outcome, why.equals(PREPARING) ? Text.EMPTY : why);
   }
 
-  private void move(StepPhase to, StepState shown, String why) {
+  private void move(StepPhase to, StepState shown, Text why) {
     phase = to;
     state = shown;
-    detail = why;
+    say(why);
   }
 
   private StepState unknownOr(StepState otherwise) {

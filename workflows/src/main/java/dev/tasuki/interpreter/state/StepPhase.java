@@ -2,6 +2,8 @@ package dev.tasuki.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.StepState;
 
 /** Where a step stands within its life; what it waits for. */
@@ -66,7 +68,11 @@ public sealed interface StepPhase {
   record Holding() implements StepPhase {}
 
   /** Its end is known; what comes finally runs before it is over. */
-  record Leaving(StepState state, String detail) implements StepPhase {}
+  record Leaving(StepState state, String detail, @Beside Text detailText) implements StepPhase {
+    public Leaving {
+      detailText = Text.beside(detail, detailText);
+    }
+  }
 
   /** A switch keeps it from acting. */
   record Switched() implements StepPhase {}

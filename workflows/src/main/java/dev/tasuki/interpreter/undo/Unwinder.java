@@ -11,6 +11,7 @@ import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.run.StepState;
@@ -117,11 +118,7 @@ public final class Unwinder {
           undo,
           Hold.Kind.UNDO_ASKED,
           RunbookError.UNDO_ASKED,
-          "To take back "
-              + run.label(undo.origin.orElseThrow())
-              + " may do harm itself: "
-              + run.label(undo)
-              + ". retry takes it back; abort --leave leaves it as it is.",
+          Text.of("take-back-may", run.label(undo.origin.orElseThrow()), run.label(undo)),
           false);
     }
     return asked;
@@ -172,19 +169,14 @@ public final class Unwinder {
             node,
             Hold.Kind.DEBT,
             RunbookError.CHILD_FAILED,
-            "The run of "
-                + node.path
-                + " is over and cannot unwind any more; it left: "
-                + left
-                + ". Take it back by hand, then say done.",
+            Text.of("run-over-cannot", node.path, left),
             false);
         return;
       }
-      String what =
+      Text why =
           undo.kind == RunMemory.Undoable.Kind.FINALLY
-              ? "What comes finally after " + run.label(run.tree.node(undo.path))
-              : "The undo of " + undo.path;
-      String why = what + " failed: " + step.detail;
+              ? Text.of("what-comes-finally", run.label(run.tree.node(undo.path)), step.detail())
+              : Text.of("run.undo-failed", undo.path, step.detail());
       run.ends.hold(
           node, Hold.Kind.DEBT, step.code.orElse(RunbookError.OUTCOME_UNKNOWN), why, false);
     }
@@ -266,7 +258,7 @@ public final class Unwinder {
         run.memory.stack.remove(entry.get());
       }
     }
-    run.settle(node, left.state(), left.detail());
+    run.settle(node, left.state(), left.detailText());
     return true;
   }
 

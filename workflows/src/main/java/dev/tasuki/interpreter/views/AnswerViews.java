@@ -2,6 +2,7 @@ package dev.tasuki.interpreter.views;
 
 import dev.tasuki.interpreter.state.FormMemory;
 import dev.tasuki.interpreter.state.RunMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Signed;
 import dev.tasuki.record.Verdict;
@@ -24,9 +25,9 @@ final class AnswerViews {
     List<Answered> all = of(memory);
     int from = Math.max(0, all.size() - MOST);
     int leftOut = from + memory.ordersLeftOut;
-    List<String> notes = new ArrayList<>(view.notes());
+    List<Text> notes = new ArrayList<>(view.noteTexts());
     if (leftOut > 0) {
-      notes.add("Earlier answers and orders that are not listed: %d".formatted(leftOut));
+      notes.add(Text.of("answers-left-out", leftOut));
     }
     return view.withAnswers(all.subList(from, all.size())).withNotes(notes);
   }

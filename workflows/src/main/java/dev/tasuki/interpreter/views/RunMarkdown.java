@@ -11,8 +11,8 @@ import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.ValueText;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.LocalTimes;
 import dev.tasuki.run.NowText;
 import dev.tasuki.run.RunState;
@@ -60,8 +60,8 @@ public final class RunMarkdown {
   }
 
   /** What the run or a hand says of itself. */
-  private String said(String sentence) {
-    return escape(LocalTimes.in(Sentences.in(sentence, messages.language()), zone));
+  private String said(Text text) {
+    return escape(LocalTimes.in(text, messages.language(), zone));
   }
 
   private String text(RunExcerpt excerpt) {
@@ -77,8 +77,7 @@ public final class RunMarkdown {
             escape(view.requester().name())));
     text.append("\n\n");
     if (!view.wrong().isBlank()) {
-      String wrong = LocalTimes.in(Sentences.wrong(view.wrong(), messages.language()), zone);
-      text.append(messages.text("wrong", escape(wrong))).append("\n\n");
+      text.append(messages.text("wrong", said(view.wrongText()))).append("\n\n");
     }
     changed(excerpt, text);
     if (view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
@@ -106,7 +105,7 @@ public final class RunMarkdown {
 
   /** What a step that runs waits for may be an expression of many lines. */
   private String now(RunView view) {
-    String now = LocalTimes.in(NowText.of(view, messages.language()), zone);
+    String now = NowText.of(view, messages.language(), zone);
     return view.state() == RunState.RUNNING ? Run.cut(now, NOW) : now;
   }
 
@@ -141,7 +140,7 @@ public final class RunMarkdown {
     text.append(
         messages.text(
             "question.waits",
-            escape(ValueText.approvers(question.missing())),
+            said(ValueText.approvers(question.missing())),
             moment(question.expires(), zone)));
     if (!question.approved().isEmpty()) {
       text.append(messages.text("question.approved", escape(question.approved())));
@@ -156,14 +155,15 @@ public final class RunMarkdown {
   private void plan(RunView.Question question, StringBuilder text) {
     text.append(messages.text("plan")).append("\n\n");
     question
-        .differences()
+        .differenceTexts()
         .forEach(
             d -> text.append("- ").append(messages.text("plan.changed", said(d))).append('\n'));
     for (RunView.PlannedStep step : question.steps()) {
       text.append("- ").append(code(step.path())).append(' ').append(escape(step.action()));
       text.append(' ').append(MarkdownLine.values(step.input(), INPUT)).append(" · ");
-      text.append(messages.text("plan.undo", said(step.undo()))).append('\n');
-      step.effects().forEach(e -> text.append(item(1)).append("→ ").append(said(e)).append('\n'));
+      text.append(messages.text("plan.undo", said(step.undoText()))).append('\n');
+      step.effectTexts()
+          .forEach(e -> text.append(item(1)).append("→ ").append(said(e)).append('\n'));
     }
     for (RunView.Aside aside : question.asides()) {
       text.append("- ").append(aside.role()).append(' ').append(code(aside.path())).append(' ');
@@ -176,7 +176,7 @@ public final class RunMarkdown {
   }
 
   private void form(RunView view, RunView.Form form, StringBuilder text) {
-    text.append(messages.text("form", said(form.text()))).append("\n\n");
+    text.append(messages.text("form", said(form.promptText()))).append("\n\n");
     for (RunView.Field field : form.fields()) {
       text.append("- ").append(code(field.name())).append(' ').append(escape(field.type()));
       text.append(field.required() ? "" : messages.text("form.free"));
@@ -199,7 +199,7 @@ public final class RunMarkdown {
   private void held(RunView view, RunView.Held held, StringBuilder text) {
     text.append(messages.text("held", code(held.path()), held.code()));
     if (!view.wrong().contains(held.why())) {
-      text.append(": ").append(said(held.why()));
+      text.append(": ").append(said(held.whyText()));
     }
     if (held.unknown()) {
       text.append(messages.text("held.unknown"));
@@ -235,7 +235,8 @@ public final class RunMarkdown {
     }
     if (!step.detail().isBlank() && !said(view, step)) {
       text.append(" · ")
-          .append(said(Run.cut(Sentences.in(step.detail(), messages.language()), 200)));
+          .append(
+              escape(Run.cut(LocalTimes.in(step.detailText(), messages.language(), zone), 200)));
     }
     text.append('\n');
   }
@@ -250,7 +251,7 @@ public final class RunMarkdown {
   private void beside(RunView view, StringBuilder text) {
     List<String> lines = new ArrayList<>();
     view.proposals().forEach(one -> lines.add(messages.text("next", code(one.command()))));
-    view.notes().forEach(note -> lines.add(said(note)));
+    view.noteTexts().forEach(note -> lines.add(said(note)));
     view.locks().forEach(lock -> lines.add(lock(lock)));
     for (RunView.Evidence one : view.evidence()) {
       lines.add(

@@ -15,6 +15,7 @@ import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.AlertOrigin;
 import dev.tasuki.record.Occasion;
 import dev.tasuki.record.StartRecord;
@@ -23,6 +24,7 @@ import dev.tasuki.run.RunView;
 import dev.tasuki.run.StepState;
 import dev.tasuki.run.StepView;
 import dev.tasuki.run.UndoState;
+import dev.tasuki.switchboard.Pause;
 import dev.tasuki.type.Kept;
 import dev.tasuki.type.Values;
 import java.util.ArrayList;
@@ -88,18 +90,15 @@ public final class RunViews {
         .findFirst();
   }
 
-  private String paused() {
-    String undo =
-        run.memory.ending.filter(RunMemory.Ending::undo).isPresent()
-            ? ". What was done is undone then"
-            : "";
-    return "paused: "
-        + run.memory
+  private Text paused() {
+    Text why =
+        run.memory
             .pause
-            .map(ValueText::paused)
-            .or(() -> stopped().map(step -> step.detail))
-            .orElse("")
-        + undo;
+            .map(Pause::withWayOn)
+            .or(() -> stopped().map(StepMemory::detail))
+            .orElse(Text.EMPTY);
+    boolean undo = run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+    return Text.of("paused.now", undo ? Text.of("what-done-undone", why) : why);
   }
 
   /** On its way out, and nothing moves until a person says something. */
@@ -143,6 +142,9 @@ public final class RunViews {
   private RunView view(Open open, List<RunView.Change> changes, List<StepView> shown) {
     RunState state = state();
     StartRecord start = run.start.body();
+    Text wrong = wrong(open);
+    Text now = now(open, state);
+    List<Text> notes = run.memory.notes();
     return new RunView(
         start.workflowId(),
         run.reference.firstRunId(),
@@ -158,13 +160,13 @@ public final class RunViews {
         run.memory.started.orElse(start.at()),
         run.memory.ended,
         state,
-        wrong(open),
+        wrong.english(),
         changes,
-        now(open, state),
+        now.english(),
         open.questions(),
         open.holds(),
         shown,
-        run.memory.notes,
+        Text.inEnglish(notes),
         open.forms(),
         locks(),
         run.memory.evidence,
@@ -172,18 +174,21 @@ public final class RunViews {
         StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
         start.bundle(),
         List.of(),
-        start.occasion().flatMap(Occasion::triage));
+        start.occasion().flatMap(Occasion::triage),
+        wrong,
+        now,
+        notes);
   }
 
-  private String wrong(Open open) {
-    List<String> wrong = new ArrayList<>();
-    run.start.body().alert().map(RunViews::inWords).ifPresent(wrong::add);
+  private Text wrong(Open open) {
+    List<Text> wrong = new ArrayList<>();
+    run.start.body().alert().map(RunViews::inWords).map(Text::literal).ifPresent(wrong::add);
     run.alertOver().ifPresent(wrong::add);
-    open.holds().forEach(hold -> wrong.add(hold.path() + ": " + hold.why()));
+    open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
     if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
-      wrong.add(run.memory.ending.get().message());
+      wrong.add(run.memory.ending.get().messageText());
     }
-    return Run.cut(String.join(" · ", wrong), 1000);
+    return Run.cut(Text.join(" · ", wrong), 1000);
   }
 
   private static String inWords(AlertOrigin alert) {
@@ -217,47 +222,52 @@ public final class RunViews {
     return changes;
   }
 
-  private String now(Open open, RunState state) {
+  private Text now(Open open, RunState state) {
     if (run.memory.outcome.isPresent()) {
-      return run.memory.outcome.get().word() + ": " + run.memory.message;
+      return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
     }
     if (state == RunState.HELD) {
       RunView.Held first = open.holds().getFirst();
-      return "held at " + first.path() + ", waits for a person: " + String.join(", ", first.ways());
+      return Text.of("held-at-waits", first.path(), String.join(", ", first.ways()));
     }
     if (state == RunState.PAUSED) {
       return paused();
     }
     if (!open.questions().isEmpty()) {
       RunView.Question first = open.questions().getFirst();
-      String who = ValueText.approvers(first.missing());
+      Text who = ValueText.approvers(first.missing());
       return first.approved().isEmpty()
-          ? "waits for %s to answer: %s (until %s)".formatted(who, first.ask(), first.expires())
-          : "has %d of %d approvals and waits for %s to answer: %s (until %s)"
-              .formatted(
-                  first.given(), first.approvals().size(), who, first.ask(), first.expires());
+          ? Text.of("waits-answer-until", who, first.ask(), first.expires())
+          : Text.of(
+              "waits-more-approvals",
+              first.given(),
+              first.approvals().size(),
+              who,
+              first.ask(),
+              first.expires());
     }
     if (!open.forms().isEmpty()) {
       RunView.Form first = open.forms().getFirst();
-      return "waits for an answer of " + String.join(" or ", first.who()) + ": " + first.text();
+      return Text.of("waits-answer", ValueText.anyOf(first.who()), first.promptText());
     }
-    Optional<String> locked =
+    Optional<Text> locked =
         run.memory.steps.values().stream()
             .filter(step -> step.phase() instanceof StepPhase.Locking)
-            .map(step -> step.detail)
+            .map(StepMemory::detail)
             .findFirst();
     if (locked.isPresent() && state == RunState.WAITING) {
       return locked.get();
     }
     return active()
-        .map(node -> (node.unwinding() ? "undoes: " : "runs: ") + doing(node))
-        .orElse("about to begin");
+        .map(node -> Text.of(node.unwinding() ? "now.undoes" : "now.runs", doing(node)))
+        .orElse(Text.of("about-begin"));
   }
 
-  private String doing(Node node) {
+  private Text doing(Node node) {
     StepMemory step = run.step(node);
-    String attempt = step.attempts > 1 ? " · attempt " + step.attempts : "";
-    return run.label(node) + attempt + (step.detail.isEmpty() ? "" : " · " + step.detail);
+    String label = run.label(node);
+    Text doing = step.attempts > 1 ? Text.of("attempt", label, step.attempts) : Text.literal(label);
+    return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
   }
 
   /** The first step that something is under way for; those that unwind before others. */

@@ -112,9 +112,10 @@ final class StepViews {
         title,
         node.step instanceof Step.Action action ? action.action() : "",
         step.state(),
-        step.detail,
+        step.detail().english(),
         step.attempts,
         step.started,
-        step.ended);
+        step.ended,
+        step.detail());
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.interpreter.protocol.Event;
 import dev.tasuki.interpreter.state.RuleChange;
 import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.Outline;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.problem.RunbookError;
@@ -55,7 +56,7 @@ final class ChildSteps {
       if (propose) {
         run.propose(node, id, step.with());
         memory.value = Optional.of(Kept.write(value(step, "proposed", new TreeMap<>())));
-        run.over(node, StepState.DONE, "proposed " + id + " to people");
+        run.over(node, StepState.DONE, Text.of("proposed-people", id));
         return;
       }
       PinnedRunbook child = pinned(id);
@@ -100,7 +101,7 @@ final class ChildSteps {
             run.start.body().occasion());
     memory.showRunning();
     memory.cancelling = false;
-    memory.detail = "run " + id;
+    memory.say(Text.of("child.runs", id));
     if (mode(step) == Mode.EXECUTE && !node.aside()) {
       run.memory.push(RunMemory.Undoable.Kind.CHILD, node.path, UndoState.REGISTERED);
     }
@@ -120,7 +121,7 @@ final class ChildSteps {
       SortedMap<String, Object> value = new TreeMap<>();
       value.put("runId", end.runId());
       memory.value = Optional.of(Kept.write(value));
-      run.over(node, StepState.DONE, "started " + end.runId());
+      run.over(node, StepState.DONE, Text.of("child.started", end.runId()));
       return;
     }
     memory.simulated = run.dryRun.on() && !gave(step, end);
@@ -128,7 +129,7 @@ final class ChildSteps {
     memory.began = !end.left().isEmpty();
     memory.changed = memory.began;
     memory.value = Optional.of(Kept.write(value(step, end.outcome().word(), end.outputs())));
-    String said = end.runId() + " ended " + end.outcome().word() + ": " + end.message();
+    Text said = ending(end);
     if (end.outcome().good()) {
       run.over(node, StepState.DONE, said);
     } else if (run.memory.ending.isPresent()) {
@@ -138,6 +139,21 @@ final class ChildSteps {
     } else {
       run.ends.fail(node, RunbookError.CHILD_FAILED, said, StepState.FAILED);
     }
+  }
+
+  private static Text ending(Event.ChildEnded end) {
+    String id = end.runId();
+    Text result = end.message();
+    return switch (end.outcome()) {
+      case DONE -> Text.of("child.done", id, result);
+      case NO_ACTION -> Text.of("child.no-action", id, result);
+      case HANDED_OVER -> Text.of("child.handed-over", id, result);
+      case REFUSED -> Text.of("child.refused", id, result);
+      case FAILED -> Text.of("child.failed", id, result);
+      case DENIED -> Text.of("child.denied", id, result);
+      case ABORTED -> Text.of("child.aborted", id, result);
+      default -> Text.of("child.ended", id, end.outcome().word(), result);
+    };
   }
 
   private boolean gave(Step.Run step, Event.ChildEnded end) {

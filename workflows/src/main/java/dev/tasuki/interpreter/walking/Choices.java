@@ -6,6 +6,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.Walk;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookException;
 import java.util.List;
 
@@ -27,7 +28,7 @@ final class Choices {
     }
     try {
       step.chosen = first(node, choose);
-      step.detail = inWords(node, choose, step.chosen);
+      step.say(inWords(node, choose, step.chosen));
       for (Node child : node.children) {
         if (child.part != step.chosen) {
           run.leave(child);
@@ -47,14 +48,14 @@ final class Choices {
     return choose.cases().size();
   }
 
-  private String inWords(Node node, Step.Choose choose, int chosen) {
+  private Text inWords(Node node, Step.Choose choose, int chosen) {
     if (chosen == choose.cases().size()) {
-      return choose.otherwise().isEmpty() ? "no case holds" : "otherwise";
+      return Text.of(choose.otherwise().isEmpty() ? "no-case-holds" : "step.otherwise");
     }
     Step.Case one = choose.cases().get(chosen);
     return one.title()
-        .map(title -> run.text(node, title))
-        .orElseGet(() -> "since " + Run.cut(one.when().text(), 200));
+        .map(title -> Text.literal(run.text(node, title)))
+        .orElseGet(() -> Text.of("chosen", Run.cut(one.when().text(), 200)));
   }
 
   /** Whether the chosen case has come to its end. */

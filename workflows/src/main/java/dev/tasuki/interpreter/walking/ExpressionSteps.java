@@ -7,6 +7,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.StepBindings;
 import dev.tasuki.interpreter.state.Hold;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunState;
@@ -27,7 +28,7 @@ final class ExpressionSteps {
     try {
       SortedMap<String, Object> values = StepBindings.evaluate(set.values(), run.scope.of(node));
       run.step(node).value = Optional.of(Kept.write(values));
-      run.over(node, StepState.DONE, "");
+      run.over(node, StepState.DONE, Text.EMPTY);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -36,12 +37,12 @@ final class ExpressionSteps {
   void check(Node node, Step.Assert assertion) {
     try {
       if (Expressions.test(assertion.condition(), run.scope.of(node))) {
-        run.over(node, StepState.DONE, "");
+        run.over(node, StepState.DONE, Text.EMPTY);
         return;
       }
-      String message = Expressions.report(assertion.message(), run.scope.of(node));
+      Text message = Text.literal(Expressions.report(assertion.message(), run.scope.of(node)));
       if (run.dryRun.begun()) {
-        run.dryRun.passBy(node, "does not hold as things are now: " + message);
+        run.dryRun.passBy(node, Text.of("does-not-hold", message));
         return;
       }
       OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();
@@ -62,7 +63,7 @@ final class ExpressionSteps {
 
   void finish(Node node, Step.Finish finish) {
     try {
-      String message = Expressions.report(finish.message(), run.scope.of(node));
+      Text message = Text.literal(Expressions.report(finish.message(), run.scope.of(node)));
       if (finish.next().isPresent()) {
         run.propose(node, run.text(node, finish.next().get()), finish.with());
       }

@@ -8,6 +8,7 @@ import dev.tasuki.interpreter.state.Hold;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.RunState;
@@ -55,7 +56,8 @@ final class GroupTimeouts {
       return;
     }
     StepMemory step = run.step(node);
-    String why = "was not done by " + step.deadline.map(String::valueOf).orElse("its time");
+    Text why =
+        step.deadline.map(by -> Text.of("run.late.plain", by)).orElse(Text.of("late.untimed"));
     OnTimeout then =
         node.step instanceof Step.Composite group && !node.aside()
             ? group.onTimeout()
@@ -72,7 +74,7 @@ final class GroupTimeouts {
       case UNDO -> {
         run.leaveInside(node);
         run.over(node, StepState.TIMED_OUT, why);
-        run.end(RunState.FAILED, run.label(node) + " " + why, true);
+        run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
       }
     }
   }

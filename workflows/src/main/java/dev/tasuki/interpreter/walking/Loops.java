@@ -6,6 +6,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.context.Walk;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.StepState;
@@ -34,12 +35,12 @@ final class Loops {
         run.ends.fail(
             node,
             RunbookError.VALUE_OUT_OF_BOUNDS,
-            "the list has " + items.size() + " items, at most " + loop.max() + " are allowed",
+            Text.of("list-items-at", items.size(), loop.max()),
             StepState.FAILED);
         return;
       }
       LoopItems.set(run, node, items);
-      run.step(node).detail = items.isEmpty() ? "the list is empty" : items.size() + " items";
+      run.step(node).say(items.isEmpty() ? Text.of("list-empty") : Text.of("items", items.size()));
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -87,10 +88,7 @@ final class Loops {
     long left = node.children.stream().filter(item -> !run.step(item).entered).count();
     run.leaveInside(node);
     run.step(node).code = Optional.of(RunbookError.STEP_STOPPED);
-    run.over(
-        node,
-        StepState.FAILED,
-        "stopped after " + bad(node) + " failed items; " + left + " were not begun");
+    run.over(node, StepState.FAILED, Text.of("stopped-after-failed", bad(node), left));
     return false;
   }
 

@@ -63,7 +63,7 @@ final class StepLists {
     }
     StepMemory failed = run.step(child);
     run.step(node).code = failed.code;
-    run.over(node, failed.state(), failed.detail);
+    run.over(node, failed.state(), failed.detail());
     return true;
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.interpreter.state.RunMemory;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.WayOn;
 import java.util.Optional;
 
@@ -55,8 +56,7 @@ final class Stopping {
       case StepPhase.Locking _ -> {
         locks.giveUp();
         if (step.unknown) {
-          String why = "Its last attempt was lost, and it was not repeated.";
-          run.ends.holdUnknown(node, why);
+          run.ends.holdUnknown(node, Text.of("last-attempt-lost"));
           yield held(node, step);
         }
         yield rested(step);
@@ -110,7 +110,7 @@ final class Stopping {
     boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
     if (stop && !step.cancelling) {
       step.cancelling = true;
-      step.detail = "was asked to stop; its outcome is awaited";
+      step.say(Text.of("asked-stop-outcome"));
       run.orders.add(new RunOrder.CancelCall(call));
     }
     return false;
@@ -120,7 +120,7 @@ final class Stopping {
   private void leaveChild(StepMemory step, String call) {
     if (!step.leaving) {
       step.leaving = true;
-      step.detail = "was asked to leave everything as it is; its end is awaited";
+      step.say(Text.of("asked-leave-everything"));
       Optional.ofNullable(run.memory.pending.get(call))
           .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
     }
@@ -137,7 +137,7 @@ final class Stopping {
       return true;
     }
     if (step.hold.isPresent() && step.hold.get().ways().contains(WayOn.RETRY)) {
-      run.ends.holdUnknown(node, step.hold.get().why());
+      run.ends.holdUnknown(node, step.hold.get().whyText());
     }
     return false;
   }

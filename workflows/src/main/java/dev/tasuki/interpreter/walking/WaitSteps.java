@@ -6,6 +6,7 @@ import dev.tasuki.interpreter.context.Node;
 import dev.tasuki.interpreter.context.Run;
 import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.run.StepState;
@@ -40,20 +41,20 @@ final class WaitSteps {
         run.ends.fail(
             node,
             RunbookError.VALUE_OUT_OF_BOUNDS,
-            "would wait until " + until + "; at most 400 days are allowed",
+            Text.of("would-wait-until", until),
             StepState.FAILED);
         return;
       }
       if (left.compareTo(Duration.ZERO) <= 0) {
-        run.over(node, StepState.DONE, "its time had come already");
+        run.over(node, StepState.DONE, Text.of("time-had-come"));
         return;
       }
       if (run.dryRun.on()) {
-        run.dryRun.waived(node, "would wait until " + until);
+        run.dryRun.waived(node, Text.of("would-wait-until.2", until));
         return;
       }
       step.showWaiting();
-      step.detail = "waits until " + until;
+      step.say(Text.of("run.waits", until));
       run.ends.rest(node, Purpose.WAIT, left, run.label(node) + " · waits until " + until);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
@@ -78,6 +79,6 @@ final class WaitSteps {
   }
 
   void over(Node node) {
-    run.over(node, StepState.DONE, "");
+    run.over(node, StepState.DONE, Text.EMPTY);
   }
 }

@@ -18,6 +18,7 @@ import dev.tasuki.interpreter.state.Purpose;
 import dev.tasuki.interpreter.state.StepMemory;
 import dev.tasuki.interpreter.state.StepPhase;
 import dev.tasuki.interpreter.undo.Unwinder;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
@@ -136,13 +137,13 @@ public final class Walker implements Walk {
     }
     Optional<String> missing = run.dryRun.missing(node);
     if (missing.isPresent()) {
-      run.dryRun.passBy(node, "needs what " + missing.get() + " would give");
+      run.dryRun.passBy(node, Text.of("needs-what-would", missing.get()));
       return;
     }
     try {
       var when = node.step.head().when();
       if (when.isPresent() && !Expressions.test(when.get(), run.scope.of(node))) {
-        run.over(node, StepState.SKIPPED, "since " + when.get().text() + " does not hold");
+        run.over(node, StepState.SKIPPED, Text.of("run.since", when.get().text()));
         return;
       }
     } catch (RunbookException e) {
@@ -150,12 +151,7 @@ public final class Walker implements Walk {
       return;
     }
     if (stopsDiagnosis(node)) {
-      run.end(
-          RunState.DONE,
-          "Diagnosed; nothing was changed. The rest is a plan; it would begin with "
-              + run.label(node)
-              + ".",
-          false);
+      run.end(RunState.DONE, Text.of("diagnosed-nothing-changed", run.label(node)), false);
       return;
     }
     if (run.targetUnknown(node)) {
@@ -277,7 +273,7 @@ public final class Walker implements Walk {
           case Step.Leaf _ -> throw new IllegalStateException(node.path + " has no inside");
         };
     if (end) {
-      run.over(node, StepState.DONE, step.detail);
+      run.over(node, StepState.DONE, step.detail());
     }
   }
 }

@@ -5,7 +5,6 @@ import dev.tasuki.blockkit.Block;
 import dev.tasuki.blockkit.InputElement;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.json.Json;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.WayOn;
 import dev.tasuki.run.NowText;
@@ -39,7 +38,7 @@ record HeldDialog(RunService service) {
                 about(view, visit.runTexts().text(key)),
                 Block.Context.of(
                     SlackText.line(
-                        held.path() + ": " + Sentences.in(held.why(), visit.language()), 600))));
+                        held.path() + ": " + held.whyText().in(visit.language()), 600))));
     for (String name : fields(held, way)) {
       blocks.add(
           Block.Input.of(ParameterFields.idOf(name), name, InputElement.line(""))

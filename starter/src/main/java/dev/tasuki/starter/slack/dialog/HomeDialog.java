@@ -8,7 +8,6 @@ import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.check.CheckedRunbook;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -167,8 +166,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
             held ->
                 needs.add(
                     visit.text(
-                        "home.held",
-                        SlackText.line(Sentences.in(held.why(), visit.language()), 200))));
+                        "home.held", SlackText.line(held.whyText().in(visit.language()), 200))));
     String title = "*" + SlackText.line(view.title() + " · " + view.target().name(), 200) + "*\n";
     return Optional.of(needs.stream().map(need -> row(visit, view.id(), title + need)).toList());
   }

@@ -6,7 +6,7 @@ import dev.tasuki.blockkit.Lines;
 import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Target;
 import dev.tasuki.run.RunState;
 import dev.tasuki.runmessage.QuestionMessage;
@@ -104,9 +104,10 @@ final class PlanWords {
         change.gate().isPresent() ? "plan.asked" : "plan.unasked",
         shown(what),
         risk(change.risk()),
-        change.undo().startsWith("none")
+        change.undoText().argumentOf("none", 0).isPresent()
+                || change.undoText().equals(Text.of("none.2"))
             ? messages.text("plan.no-undo")
-            : shown(Sentences.in(change.undo(), messages.language())));
+            : shown(change.undoText().in(messages.language())));
   }
 
   private String gate(PlanAnswer.Question gate) {
