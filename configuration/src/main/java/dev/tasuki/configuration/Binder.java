@@ -127,18 +127,8 @@ final class Binder {
     return yaml.texts(key).stream().map(Scalar::text).toList();
   }
 
-  /** The key to read: the former name if the file uses it. Hints offer only the present one. */
   String renamed(String key, String former) {
-    if (yaml.unread().stream().noneMatch(entry -> entry.name().equals(former))) {
-      return key;
-    }
-    if (has(key)) {
-      refuse(
-          former,
-          "both \"%s\" and its former name \"%s\" are set".formatted(key, former),
-          "keep only \"%s\"".formatted(key));
-    }
-    return former;
+    return yaml.renamed(key, former);
   }
 
   boolean has(String key) {

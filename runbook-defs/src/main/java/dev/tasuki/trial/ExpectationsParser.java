@@ -33,7 +33,7 @@ final class ExpectationsParser {
         .filter(RunState::outcome)
         .forEach(state -> outcomes.put(state.word(), state));
     Predicate<StepPath> undoing = path -> path.role() == StepPath.Role.UNDO;
-    String failedRollbacks = reader.keyOr("failed-rollbacks", "debts");
+    String failedRollbacks = reader.renamed("failed-rollbacks", "debts");
     Expectations expect =
         new Expectations(
             wanted("outcome", reader.word("outcome", outcomes)),

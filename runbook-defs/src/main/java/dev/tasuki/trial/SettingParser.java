@@ -37,7 +37,7 @@ final class SettingParser {
     reader.entries("params").stream()
         .filter(entry -> !(entry.value() instanceof Nothing))
         .forEach(entry -> parameters.put(entry.name(), entry.value()));
-    String responders = reader.keyOr("responders", "people");
+    String responders = reader.renamed("responders", "people");
     return new Setting(
         reader.word("mode", modes),
         reader.mapping("target").map(this::target),
@@ -49,7 +49,7 @@ final class SettingParser {
         parameters,
         replies.answers(reader.entries("answers")),
         reader.find(responders).map(_ -> people.people(reader.list(responders))),
-        people.people(reader.list(reader.keyOr("more-responders", "more-people"))),
+        people.people(reader.list(reader.renamed("more-responders", "more-people"))),
         reader.mapping("alert").map(TrialAlert::read));
   }
 

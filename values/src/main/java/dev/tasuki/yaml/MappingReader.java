@@ -63,9 +63,18 @@ public final class MappingReader {
     return mapping.entry(key).map(Entry::value).filter(value -> !(value instanceof Nothing));
   }
 
-  /** The name to read a renamed key by: {@code former} if the file has only that one. */
-  public String keyOr(String key, String former) {
-    return mapping.entry(key).isEmpty() && mapping.entry(former).isPresent() ? former : key;
+  /** The key to read: the former name if the file uses it. Hints offer only the present one. */
+  public String renamed(String key, String former) {
+    if (mapping.entry(former).isEmpty()) {
+      return key;
+    }
+    if (find(key).isPresent()) {
+      String both = "both \"%s\" and its former name \"%s\" are set".formatted(key, former);
+      problems.add(
+          Problem.error(RunbookError.KEY_REPEATED, keyPlace(former), both)
+              .withHint("keep only \"%s\"".formatted(key)));
+    }
+    return former;
   }
 
   /** Where the key stands; the mapping itself if it is left out. */

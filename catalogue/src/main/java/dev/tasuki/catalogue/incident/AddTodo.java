@@ -17,7 +17,7 @@ public final class AddTodo {
           .repeat(Repeat.SAFE)
           .inverse(UpdateIncident.CONTRACT.inverse())
           .permissions(UpdateIncident.CONTRACT.permissions())
-          .manual("tasuki incident todo ${input.id} ${input.what}")
+          .manual("tasuki incident action-item ${input.id} ${input.what}")
           .build();
 
   private AddTodo() {}
