@@ -1,7 +1,7 @@
 block: alarm-calms
 title: Wait until a CloudWatch alarm is OK
 parameters:
-  alarm: { type: string, max: 255, description: Its name; without one nothing is waited for }
+  alarm: { type: string, max: 255, description: "Its name; without one, the wait is skipped" }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: ok

@@ -1,7 +1,7 @@
 guard: alarm-fires
 title: The CloudWatch alarm is not back to OK
 parameters:
-  alarm: { type: string, max: 255, description: Its name; without one the guard holds }
+  alarm: { type: string, max: 255, description: "Its name; without one, the check is skipped" }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: alarms

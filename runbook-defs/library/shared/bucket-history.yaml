@@ -1,5 +1,5 @@
 block: bucket-history
-title: Whether a bucket keeps old versions, and how long
+title: Read whether a bucket keeps old versions, and for how long
 parameters:
   bucket: { type: string, description: Its name }
 steps:

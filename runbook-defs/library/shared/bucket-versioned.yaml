@@ -8,4 +8,4 @@ steps:
     with: { service: s3, operation: GetBucketVersioning,
             params: { bucket: "${params.bucket}" } }
   - assert: steps.versioning.status == "Enabled"
-    message: Somebody has suspended the versioning of ${params.bucket}. Stop them, enable it, and start again.
+    message: Someone has suspended the versioning of ${params.bucket}. Stop them, enable it, and start again.

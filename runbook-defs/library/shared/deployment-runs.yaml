@@ -1,5 +1,5 @@
 guard: deployment-runs
-title: The Deployment is there, and is to have replicas
+title: The Deployment exists and is not scaled to zero
 parameters:
   namespace: { type: name, description: Its namespace }
   name: { type: name, description: Its name }
@@ -8,4 +8,4 @@ steps:
     action: kubernetes.get
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
   - assert: steps.deployment.replicas > 0
-    message: ${params.namespace}/${params.name} is scaled to no replicas.
+    message: ${params.namespace}/${params.name} is scaled to zero.

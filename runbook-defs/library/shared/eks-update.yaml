@@ -2,7 +2,7 @@ block: eks-update
 title: Wait for the end of an update of EKS
 summary: For updates that aws.call began. The actions aws.eks.update-* wait by themselves.
 parameters:
-  update: { type: string, description: The id that EKS answered }
+  update: { type: string, description: The update id that EKS returned }
   nodegroup: { type: string, optional: true, description: The node group if one is updated }
   addon: { type: string, optional: true, description: The add-on if one is updated }
   within: { type: duration, default: 45m, description: How long it may take }

@@ -1,5 +1,5 @@
 block: eks-upgrade-audit
-title: What an upgrade would update, and what stands in its way
+title: Find what an upgrade would update, and what blocks it
 parameters:
   version: { type: string, description: The Kubernetes version to reach }
   subnets: { type: list, of: string, description: Those of the control plane }

@@ -1,5 +1,5 @@
 block: group-launch-error
-title: Why the last launch of a group failed
+title: Find why the last launch of a group failed
 parameters:
   group: { type: string, description: Its name }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -30,9 +30,9 @@ outputs:
     "ja": "サブネットに空きがありません。addSubnets を指定するか、別のサブネットにノードグループを追加してください。"},
     "capacity": {"en": "The zone lacks this type: give addSubnets of another zone, or add a group of another type.",
     "ja": "ゾーンにこのタイプの在庫がありません。別ゾーンの addSubnets を指定するか、別タイプのグループを追加してください。"},
-    "key": {"en": "Look at the KMS key of its volumes: it must be enabled, and allow the role of Auto Scaling.",
+    "key": {"en": "Check the KMS key of its volumes: it must be enabled, and allow the role of Auto Scaling.",
     "ja": "ボリュームの KMS キーが有効で、Auto Scaling のロールを許可しているか確認してください。"},
     "template": {"en": "Its launch template is broken: point the group or node group at a version that works.",
     "ja": "起動テンプレートに誤りがあります。正常なバージョンをグループまたはノードグループに指定してください。"},
-    "other": {"en": "Look at its activities, its lifecycle hooks, and whether it was switched off.",
+    "other": {"en": "Check its activities, its lifecycle hooks, and whether it was switched off.",
     "ja": "アクティビティ、ライフサイクルフック、意図的な停止の有無を確認してください。"}}[vars.cause]

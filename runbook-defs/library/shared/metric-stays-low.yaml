@@ -1,6 +1,6 @@
 block: metric-stays-low
 title: Wait until a metric stays low
-summary: If Prometheus gives no value at the first look, nothing is waited for. Once it has, silence does not count as low.
+summary: If Prometheus gives no value at the first query, nothing is waited for. Once it has, missing data does not count as low.
 parameters:
   query: { type: text, max: 4000, description: PromQL that gives one value }
   below: { type: number, description: The value that it must stay under }
@@ -16,7 +16,7 @@ steps:
     every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("10m")}
-    on-failure: continue                  # else no run could start without Prometheus
+    on-failure: continue                  # otherwise no run could start without Prometheus
   - { id: measured, assert: state.low != "failed", message: Prometheus stopped answering., on-failure: hold }
 outputs:
   checked: state.low == "done"            # if false, the caller has to say so

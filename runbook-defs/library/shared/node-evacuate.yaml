@@ -1,5 +1,5 @@
 block: node-evacuate
-title: Cordon and drain a node that is to go
+title: Cordon and drain a node before its removal
 parameters:
   node: { type: name, description: Its name }
 steps:

@@ -1,8 +1,8 @@
 block: node-remove-ungrouped
 title: Remove a node that is in no Auto Scaling group
 summary: >-
-  Karpenter and Auto Mode drain and terminate a node whose NodeClaim is deleted. Fargate removes a node
-  whose pod is evicted. Any other machine is drained, and then replaced by a person.
+  Karpenter and Auto Mode drain and terminate a node whose NodeClaim is deleted. Fargate removes a node whose pod is
+  evicted. Any other machine is drained, and then replaced manually.
 parameters:
   node: { type: name, description: Its name }
   uid: { type: string, description: Its UID }
@@ -19,7 +19,7 @@ steps:
             result.items.filter(c, c.?status.?nodeName.orValue("") == params.node)
             .map(c, {"name": string(c.metadata.name), "uid": string(c.metadata.uid)})
       - assert: size(steps.claim.own) == 1
-        message: No single NodeClaim names ${params.node}. Look at Karpenter's log.
+        message: No single NodeClaim names ${params.node}. Check Karpenter's log.
       - id: release
         title: Delete the NodeClaim
         gate: Delete NodeClaim ${steps.claim.own[0].name}? Karpenter then drains ${params.node} and terminates its instance.
@@ -40,7 +40,7 @@ steps:
     run: node-evacuate
     with: { node: "${params.node}" }
   - id: machine
-    title: A person replaces the machine
+    title: Replace the machine manually
     when: params.provisioner == "hybrid"
     ask:
       text: Tasuki cannot replace the machine of ${params.node}. It is drained and stays cordoned.

@@ -1,5 +1,5 @@
 block: node-survey
-title: Who made a node, and what runs on it
+title: Read what manages a node, and what runs on it
 parameters:
   node: { type: name, description: Its name }
 steps:

@@ -4,8 +4,8 @@ steps:
   - id: nodes
     action: kubernetes.list
     with: { kind: Node, limit: 5000 }
-    keep: { all: size(result.items), ill: "size(result.items.filter(n, !n.ready))" }
-  - assert: steps.nodes.ill <= 1 || steps.nodes.ill * 5 <= steps.nodes.all
+    keep: { all: size(result.items), unhealthy: "size(result.items.filter(n, !n.ready))" }
+  - assert: steps.nodes.unhealthy <= 1 || steps.nodes.unhealthy * 5 <= steps.nodes.all
     message: >-
-      ${steps.nodes.ill} of ${steps.nodes.all} nodes are NotReady, which is more than 20 %.
-      Look at the network, the zone and the control plane first.
+      ${steps.nodes.unhealthy} of ${steps.nodes.all} nodes are NotReady, which is more than 20 %. Check the network, the zone
+      and the control plane first.

@@ -1,6 +1,6 @@
 block: preflight
-title: What else is going on
-summary: Reads AWS Health, the alerts that fire and the change freeze. What cannot be read stops nothing.
+title: Check for other ongoing problems
+summary: Reads AWS Health, the firing alerts and the change freeze. A source that cannot be read does not stop the run.
 parameters:
   service: { type: string, default: EKS, max: 30, description: "The service as AWS Health names it, such as RDS" }
 steps:
@@ -33,4 +33,4 @@ steps:
 outputs:
   awsIssues: steps.health.issues.orValue([])
   alerts: steps.alerts.names.orValue([])
-  frozen: steps.freeze.frozen.orValue(false)    # only to tell people: the worker enforces freezes
+  frozen: steps.freeze.frozen.orValue(false)    # only for the message: the worker enforces freezes

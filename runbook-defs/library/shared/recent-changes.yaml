@@ -1,5 +1,5 @@
 block: recent-changes
-title: What was changed in AWS lately
+title: List recent changes in AWS
 summary: Reads the newest 200 events of CloudTrail, which shows a call some minutes after it was made.
 parameters:
   resource: { type: string, default: "", description: Name or id of a resource; empty for all }

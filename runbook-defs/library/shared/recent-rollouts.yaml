@@ -1,8 +1,8 @@
 block: recent-rollouts
-title: What was deployed lately
-summary: Finds new revisions of Deployments by their ReplicaSets. A rollback makes none, and is not found.
+title: List recent rollouts
+summary: Finds new revisions of Deployments by their ReplicaSets. A rollback creates no ReplicaSet, so it is not found.
 parameters:
-  namespace: { type: name, description: Where to look }
+  namespace: { type: name, description: The namespace to check }
   window: { type: duration, default: 2h, min: 1m, max: 90d, description: How far to look back }
 steps:
   - id: sets

@@ -1,6 +1,6 @@
 block: release-checks
 title: Can the earlier release still run?
-summary: Refuses if the schema has changed since, or if ECR says that an image is gone. Other registries are not asked.
+summary: Refuses if the schema has changed since, or if ECR says that an image is gone. Other registries are not checked.
 parameters:
   images: { type: list, of: string, description: The images of the earlier release }
   forwardOnly: { type: bool, description: The releases differ in the annotation tasuki.dev/schema-version }

@@ -1,10 +1,10 @@
 block: say-and-page
-title: Tell people, and page them if a pager is named
+title: Notify responders, and page them if a pager is specified
 summary: If Slack or the pager fails or is not configured, the run goes on. A drill pages nobody.
 parameters:
-  text: { type: text, max: 1000, description: What they should know }
+  text: { type: text, max: 1000, description: The message }
   ja: { type: text, default: "", max: 1000, description: The same in Japanese }
-  to: { type: list, of: string, default: ["@owner"], description: Persons and groups }
+  to: { type: list, of: string, default: ["@owner"], description: Users and groups }
   pager: { type: string, default: "", max: 63, description: The pager's service in tasuki.yml; empty pages nobody }
   severity: { type: string, default: error, choices: [critical, error, warning, info], description: Of the page }
 steps:

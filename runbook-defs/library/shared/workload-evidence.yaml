@@ -1,6 +1,6 @@
 block: workload-evidence
 title: Save the logs, manifest and events of a pod as evidence
-summary: What cannot be read or sealed stops nothing. What looks like a secret is masked.
+summary: Anything that cannot be read or saved does not stop the run. Text that looks like a secret is masked.
 parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: Name of the pod }

@@ -3,7 +3,7 @@ title: The workload still has pods that fail
 parameters:
   namespace: { type: string, description: Its namespace }
   workload: { type: string, description: Its kind and name }
-  quiet: { type: duration, default: 10m, description: A restart within this time counts as failing }
+  quiet: { type: duration, default: 10m, description: A restart within this time counts as a failure }
   evictions: { type: bool, default: false, description: Evicted pods count too }
 steps:
   - id: latest

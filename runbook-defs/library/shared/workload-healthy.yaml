@@ -1,6 +1,6 @@
 block: workload-healthy
 title: Wait until a workload is healthy
-summary: Holds the run for a person if that takes 15 minutes longer than it has to stay so.
+summary: Holds the run if this takes 15 minutes longer than the required healthy period.
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Its kind and name }

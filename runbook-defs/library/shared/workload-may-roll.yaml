@@ -11,7 +11,7 @@ steps:
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
   - id: same
     assert: steps.current.release.revision == params.revision
-    message: Somebody has deployed revision ${steps.current.release.revision} meanwhile. Diagnose again.
+    message: Someone has deployed revision ${steps.current.release.revision} meanwhile. Diagnose again.
   - id: rolls
     assert: steps.current.rolls
     message: ${params.workload} is paused or has the strategy OnDelete, so a change would replace no pod.
@@ -19,4 +19,4 @@ steps:
     assert: params.downtime || steps.current.kept >= min([steps.current.available, steps.current.needed])
     message: >-
       A rollout would leave ${counted(steps.current.kept, "available pod")}, and ${counted(steps.current.needed, "is", "are")} needed.
-      Scale up and retry, or start anew with downtime=true where the runbook has it.
+      Scale up and retry, or start again with downtime=true where the runbook has it.

@@ -1,5 +1,5 @@
 block: workload-roll-back
-title: Bring an earlier revision of a workload back
+title: Restore an earlier revision of a workload
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, pattern: (Deployment|StatefulSet|DaemonSet)/.+, description: Its kind and name }
@@ -15,7 +15,7 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: deploymentUndo
-        title: Give the Deployment its revision from before the run
+        title: Restore the previous revision of the Deployment
         action: kubernetes.rollout
         with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: statefulSet
@@ -27,7 +27,7 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: statefulSetUndo
-        title: Give the StatefulSet its revision from before the run
+        title: Restore the previous revision of the StatefulSet
         action: kubernetes.rollout
         with: { op: undo, kind: StatefulSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: daemonSet
@@ -39,6 +39,6 @@ steps:                                    # one for each kind, since permissions
         op: undo, toRevision: "${params.to}" }
     undo:
       - id: daemonSetUndo
-        title: Give the DaemonSet its revision from before the run
+        title: Restore the previous revision of the DaemonSet
         action: kubernetes.rollout
         with: { op: undo, kind: DaemonSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }

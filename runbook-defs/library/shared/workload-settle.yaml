@@ -1,8 +1,8 @@
 block: workload-settle
-title: See a rollout through
+title: Wait for a rollout to complete
 summary: >-
-  A StatefulSet does not replace a pod that is not Ready, even once its template is right. Such pods
-  are deleted, after a question of their own. Then it waits until the workload is healthy.
+  A StatefulSet does not replace a pod that is not Ready, even once its template is right. Such pods are deleted, after
+  a separate approval. Then it waits until the workload is healthy.
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Its kind and name }

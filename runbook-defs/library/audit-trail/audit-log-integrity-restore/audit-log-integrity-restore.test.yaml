@@ -16,9 +16,9 @@ given:
 cases:
   - name: diagnose counts the damage, and says when it began
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "2 of 3 logs and 0 of 0 digests were deleted or written again, the first at 2026-01-05T08:10:00Z" }
-  - name: logs and digests come back, and a person validates them
-    people:
+    expect: { outcome: done, ran: [], message: "2 of 3 logs and 0 of 0 digests were deleted or overwritten, the first at 2026-01-05T08:10:00Z" }
+  - name: logs and digests come back, and a responder validates them
+    responders:
       - { at: each, by: hanako, approve: true }
       - { at: each, by: taro, approve: true }
       - { at: validated, by: jiro, answer: { valid: true, proof: AUDIT-1 } }
@@ -27,14 +27,14 @@ cases:
       ran: [each.0/restore, each.1/restore]
       inputs: { each.1/restore: { prefix: AWSLogs/111122223333/CloudTrail-Digest/eu-west-1/2026/01/04/, time: "2026-01-05T08:09:59Z" } }
   - name: what stays invalid is not called done
-    people:
+    responders:
       - { at: each, by: hanako, approve: true }
       - { at: each, by: taro, approve: true }
       - { at: validated, by: jiro, answer: { valid: false, proof: AUDIT-1 } }
     expect: { outcome: handed-over }
-  - name: files that fail hold the run, and an undo needs a person's order
+  - name: files that fail hold the run, and an undo needs a responder's order
     answers: { restore: { failed: 1 } }
-    people:
+    responders:
       - { at: each, by: hanako, approve: true }
       - { at: each, by: taro, approve: true }
       - { at: each.0/assert-2, by: taro, choose: undo, reason: no help }
@@ -43,9 +43,9 @@ cases:
   - name: no trace is no proof
     answers: { logs/versions: {} }
     expect: { outcome: handed-over, ran: [], message: validate-logs }
-  - name: versioning is suspended while people think
+  - name: versioning is suspended before approval
     answers: { bucket-versioned/versioning: [ { status: Enabled }, { status: Suspended } ] }
-    people: [ { at: each, by: hanako, approve: true }, { at: each, by: taro, approve: true } ]
+    responders: [ { at: each, by: hanako, approve: true }, { at: each, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: a deleted digest names its day
     alert:

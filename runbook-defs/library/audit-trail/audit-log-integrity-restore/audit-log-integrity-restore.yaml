@@ -1,18 +1,18 @@
 runbook: audit-log-integrity-restore
-title: Bring deleted or altered logs of CloudTrail back
+title: Restore deleted or altered CloudTrail logs
 category: audit-trail
 owner: "@platform-sre"
 summary: >-
-  Looks at one day of one region in the trail's bucket, which has to be in the target's account and region. It finds logs
-  and digests that were deleted or written twice and, if two people agree, copies their earlier versions on top. The
-  altered versions stay as evidence. It does not check signatures: a person runs the validation of the AWS CLI, and
-  records the result. Versions that are gone for good, Object Lock and retention are left to a person.
+  Checks one day of one region in the trail's bucket, which must be in the target's account and region. It finds logs and
+  digests that were deleted or overwritten and, after two approvals, restores their earlier versions. The altered
+  versions are kept as evidence. It does not check signatures: you run the AWS CLI's validation and record the result.
+  Permanently deleted versions, Object Lock and retention need manual work.
 symptoms:
   - audit logs were deleted or tampered with
   - CloudTrail digest validation fails
   - auditor finds log files missing
 target: account
-max-duration: 12h                         # waits, holds and waiting for people do not count
+max-duration: 12h                         # waits, holds and waiting for responders do not count
 lock: bucket/${params.bucket}
 premise:                                  # checked again after approval; if false, the run ends
   - bucket-versioned: { bucket: "${params.bucket}" }
@@ -34,12 +34,12 @@ triggers:
     start: propose
 
 steps:
-  # Look.
+  # Diagnose.
   - { id: kept, run: bucket-history, with: { bucket: "${params.bucket}" } }
   - assert: steps.kept.versioned
     message: >-
-      ${params.bucket} keeps no versions, so it shows no tampering and nothing can be brought back. Look at replicas, and
-      save the event history of CloudTrail, which reaches back 90 days. CloudTrail Lake takes no new customers.
+      ${params.bucket} is not versioned, so tampering cannot be detected and nothing can be restored. Check replicas, and
+      save the event history of CloudTrail, which covers 90 days. CloudTrail Lake takes no new customers.
   - set: { digests: 'params.folder.replace("/CloudTrail/", "/CloudTrail-Digest/")' }
   - { id: logs, run: trail-folder-damage, with: { bucket: "${params.bucket}", folder: "${params.folder}" } }
   - { id: signed, run: trail-folder-damage, with: { bucket: "${params.bucket}", folder: "${vars.digests}" } }
@@ -48,35 +48,35 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        None of ${counted(steps.logs.files, "log")} and ${counted(steps.signed.files, "digest")} (a whole day has 24) shows a deletion or a second
-        version. A version that was deleted by its id leaves no trace here: run aws cloudtrail validate-logs, and look at replicas.
+        None of ${counted(steps.logs.files, "log")} and ${counted(steps.signed.files, "digest")} (a whole day has 24) shows a deletion or a
+        second version. A version that was deleted by its id does not show here: run aws cloudtrail validate-logs, and check replicas.
   - set: { good: min(vars.times) - duration("1s") }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.logs.damaged} of ${counted(steps.logs.files, "log")} and ${steps.signed.damaged} of ${counted(steps.signed.files, "digest")} were deleted
-        or written again, the first at ${min(vars.times)}. Old versions expire after
-        ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " days" : "no set time"}. It would bring back what they were
-        before. Look at who did it, and stop them first with compromised-identity-contain.
+        ${steps.logs.damaged} of ${counted(steps.logs.files, "log")} and ${steps.signed.damaged} of ${counted(steps.signed.files, "digest")}
+        were deleted or overwritten, the first at ${min(vars.times)}. Old versions expire after ${steps.kept.expiry > 0 ?
+        string(steps.kept.expiry) + " days" : "no set time"}. It would restore their earlier versions. Check who did it, and stop them first
+        with compromised-identity-contain.
 
-  # Change. An undo covers the copies again, on a person's order.
+  # Change. An undo overwrites the copies again, when a responder orders it.
   - id: each
-    title: Bring logs and digests back
+    title: Restore logs and digests
     gate: >-
-      Bring ${counted(vars.damaged, "file")} of s3://${params.bucket}/${params.folder} and its digests back to ${vars.good}?
-      No version is deleted. Files that were delivered after that time are not touched, even if they were altered.
+      Restore ${counted(vars.damaged, "file")} of s3://${params.bucket}/${params.folder} and its digests to ${vars.good}? No
+      version is deleted. Files that were delivered after that time are not touched, even if they were altered.
     foreach: { in: ["${params.folder}", "${vars.digests}"], as: folder }
     steps:
       - id: restore
-        title: Bring ${folder} back
+        title: Restore ${folder}
         action: aws.s3.restore-versions
         with: { bucket: "${params.bucket}", prefix: "${folder}", time: "${vars.good}", atMost: 5000,
                 incident: "audit-${int(run.started)}" }
         evidence: What the recovery did
       - assert: steps.restore.ok
-        message: ${counted(steps.restore.failed, "file")} could not be brought back. If they are archived, fetch them, and retry.
+        message: ${counted(steps.restore.failed, "file")} could not be restored. If they are archived, retrieve them and retry.
         on-failure: hold
 
   # Only the signatures prove that nothing is missing.
@@ -93,9 +93,9 @@ steps:
       outcome: handed-over
       message: >-
         Some files are still not valid (${steps.validated.proof}). Take them from a replica, or have the audit's owner
-        sign the gap.
+        sign off on the gap.
   - finish:
       outcome: done
       message: >-
-        ${steps.validated.by} has validated the day (${steps.validated.proof}). Look at other days and regions, and at
-        Object Lock.
+        ${steps.validated.by} has validated the day (${steps.validated.proof}). Check other days and regions, and Object
+        Lock.

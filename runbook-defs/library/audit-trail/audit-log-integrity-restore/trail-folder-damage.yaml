@@ -1,9 +1,9 @@
 block: trail-folder-damage
-title: Which files of CloudTrail in a folder were deleted or written again
-summary: CloudTrail writes each file once, so a second version is somebody else's.
+title: Find deleted or overwritten CloudTrail files in a folder
+summary: CloudTrail writes each file once, so a second version was written by someone else.
 parameters:
   bucket: { type: string, description: Its name }
-  folder: { type: string, description: What the keys begin with }
+  folder: { type: string, description: The key prefix }
 steps:
   - id: versions
     action: aws.call

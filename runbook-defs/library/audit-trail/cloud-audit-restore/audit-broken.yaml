@@ -1,5 +1,5 @@
 guard: audit-broken
-title: The trail or the recorder still has a fault
+title: The trail or the recorder is still failing
 parameters:
   trail: { type: string, description: As in audit-state }
   recorder: { type: string, description: As in audit-state }
@@ -12,4 +12,4 @@ steps:
     with: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
             baseline: "${params.baseline}", region: "${params.region}" }
   - assert: size(steps.audit.faults) > 0
-    message: Recording works again. Still find out who had interrupted it.
+    message: Recording works again. You should still find out who interrupted it.

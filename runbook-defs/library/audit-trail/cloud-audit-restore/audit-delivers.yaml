@@ -1,5 +1,5 @@
 block: audit-delivers
-title: Wait until the recorder works and the trail has delivered anew
+title: Wait until the recorder works and the trail delivers again
 parameters:
   trail: { type: string, description: Name or ARN; empty for none }
   digest: { type: bool, description: Also wait for the hourly digest }
@@ -27,6 +27,6 @@ steps:
     with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
             params: { name: "${params.trail}" } }
     until: result.latestDigestDeliveryTime > params.since
-    give-up: { when: "!result.isLogging", message: The trail was stopped again. Contain who does that first. }
+    give-up: { when: "!result.isLogging", message: The trail was stopped again. First contain the identity that stops it. }
     every: 2m
     within: 75m

@@ -1,5 +1,5 @@
 block: audit-state
-title: What is wrong with a trail and with the recorder of AWS Config
+title: Check a trail and the AWS Config recorder for faults
 parameters:
   trail: { type: string, description: Name or ARN; empty for none }
   recorder: { type: string, description: Its name; * for any; empty for none }

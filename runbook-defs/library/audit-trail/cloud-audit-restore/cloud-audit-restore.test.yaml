@@ -16,14 +16,14 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], asked: [],
               message: "the trail is stopped. It would save the calls since 2026-01-05T08:40" }
-  - name: a stopped trail is started, and people hear who stopped it
+  - name: a stopped trail is started, and responders hear who stopped it
     params: { pager: security }
-    people: [ { at: restore, by: hanako, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [repair/start, tell/say, tell/page], message: "saved from it: 2" }
-  - name: a deleted trail is made anew
+  - name: a deleted trail is recreated
     params: { trail: "arn:aws:cloudtrail:us-east-1:111122223333:trail/main", bucket: logs }
     answers: { settings: { error: not-found } }
-    people: [ { at: restore, by: hanako, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [repair/create, repair/start, tell/say]
@@ -37,7 +37,7 @@ cases:
       settings: { trail: { s3BucketName: theirs } }
       status: { isLogging: true }
       selectors: { advancedEventSelectors: [ { fieldSelectors: [ { field: eventCategory, equalsValue: [Data] } ] } ] }
-    people: [ { at: restore, by: hanako, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [repair/correct, select, tell/say]
@@ -48,13 +48,13 @@ cases:
             advancedEventSelectors:
               - fieldSelectors: [ { field: eventCategory, equalsValue: [Data] } ]
               - fieldSelectors: [ { field: eventCategory, equalsValue: [Management] } ]
-  - name: a deleted channel is made anew, and the recorder is started by its real name
+  - name: a deleted channel is recreated, and the recorder is started by its real name
     params: { trail: "", recorder: "*", configBucket: config-logs }
     answers:
       recorders: { configurationRecordersStatus: [ { name: baseline } ] }
       channels: {}
       recording: { configurationRecordersStatus: [ { recording: true, lastStatus: Success } ] }
-    people: [ { at: restore, by: hanako, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [config/channel, config/record, tell/say]
@@ -71,13 +71,13 @@ cases:
     expect: { outcome: no-action, ran: [] }
   - name: a second stop is noticed, and an undo stops nothing
     answers: { digestFile: { isLogging: false } }
-    people:
+    responders:
       - { at: restore, by: hanako, approve: true }
       - { at: delivers/digestFile, by: taro, choose: undo, reason: contain first }
     expect: { outcome: failed, undone: [] }
-  - name: somebody starts it while people think
+  - name: someone starts it before approval
     answers: { audit-broken/audit/status: [ { isLogging: false }, { isLogging: true } ] }
-    people: [ { at: restore, by: hanako, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: works again, ran: [] }
   - name: a finding of GuardDuty names the trail
     alert:

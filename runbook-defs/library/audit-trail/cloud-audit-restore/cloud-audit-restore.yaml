@@ -1,26 +1,27 @@
 runbook: cloud-audit-restore
-title: Make CloudTrail and AWS Config record again
+title: Restore recording by CloudTrail and AWS Config
 category: audit-trail
 owner: "@platform-sre"
 summary: >-
-  Saves the calls of the gap. If a person agrees, it starts, corrects or recreates the trail, recreates Config's channel and starts
-  the recorder; none of that is ever undone. It tells the owner the last recorded change, and waits for new logs. A person contains the
-  identity, restores policies of buckets and keys, and recreates a recorder: those rights would let Tasuki open any bucket or pass a role.
+  Saves the API calls made during the gap. After approval, it starts, corrects or recreates the trail, recreates the AWS Config delivery
+  channel and starts the recorder. None of this is ever undone. It tells the owner the last recorded change, and waits for new logs. You
+  must contain the identity, restore bucket and key policies, and recreate a recorder yourself: those permissions would let Tasuki open
+  any bucket or pass a role.
 symptoms: [CloudTrail was stopped, trail was deleted, audit logs do not arrive, AWS Config does not record]
 target: account
-max-duration: 3h                          # waits, holds and waiting for people do not count
+max-duration: 3h                          # waits, holds and waiting for responders do not count
 premise:                                  # checked again after approval; if false, the run ends
   - audit-broken: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
                     baseline: "${params.baseline}", region: "${params.region}" }
 parameters:
   trail: { type: string, default: "", max: 256, description: Name or ARN of the trail; empty for none }
-  recorder: { type: string, default: "", max: 256, description: Name of the recorder of AWS Config; * for any; empty for none }
-  bucket: { type: string, default: "", max: 63, description: Where the trail must deliver; empty leaves that }
-  configBucket: { type: string, default: "", max: 63, description: Where a deleted channel of AWS Config delivered }
+  recorder: { type: string, default: "", max: 256, description: Name of the AWS Config recorder; * for any; empty for none }
+  bucket: { type: string, default: "", max: 63, description: Where the trail must deliver; empty keeps the current bucket }
+  configBucket: { type: string, default: "", max: 63, description: The bucket of a deleted AWS Config delivery channel }
   baseline: { type: bool, default: true, description: "Also turn on validation, all regions and management events" }
   region: { type: string, default: "", max: 30, description: The trail's home region; empty for the target's }
-  actor: { type: string, optional: true, max: 300, description: Who interrupted it; else CloudTrail is asked }
-  since: { type: timestamp, optional: true, description: When the gap began; else its stop or a day ago }
+  actor: { type: string, optional: true, max: 300, description: Who interrupted it; by default read from CloudTrail }
+  since: { type: timestamp, optional: true, description: "When the gap began; by default when it was stopped, or a day ago" }
   pager: { type: string, default: "", max: 63, description: The pager's service; empty pages nobody }
 triggers:
   - source: eventbridge
@@ -55,7 +56,7 @@ triggers:
 
 preflight:
   - assert: params.trail != "" || params.recorder != ""
-    message: Give "trail" or "recorder". "aws cloudtrail list-trails" lists the trails.
+    message: Specify "trail" or "recorder". "aws cloudtrail list-trails" lists the trails.
   - id: audit
     run: audit-state
     with: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
@@ -86,15 +87,15 @@ decide:
       outcome: handed-over
       message: >-
         Found: ${steps.audit.inWords.en}. Last change: ${vars.actor.en}. For a deleted trail, start again with "bucket"; for a deleted
-        channel, with "configBucket". Recreate a recorder by hand. If delivery fails, restore the policies of bucket and key from Git or
-        Config's history: cloudtrail.amazonaws.com needs s3:GetBucketAcl, s3:PutObject and kms:GenerateDataKey*.
+        channel, with "configBucket". Recreate a recorder manually. If delivery fails, restore the policies of bucket and key from Git
+        or Config's history: cloudtrail.amazonaws.com needs s3:GetBucketAcl, s3:PutObject and kms:GenerateDataKey*.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${listed(params.trail, steps.audit.recorder)}: ${steps.audit.inWords.en}. It would save the calls since ${vars.since} and mend that.
-        Look ${vars.bucket == "" ? "" : "at whether the bucket " + vars.bucket + " is yours, and "}at the last change: ${vars.actor.en}.
+        ${listed(params.trail, steps.audit.recorder)}: ${steps.audit.inWords.en}. It would save the calls since ${vars.since} and fix that.
+        Check ${vars.bucket == "" ? "" : "whether the bucket " + vars.bucket + " is yours, and "}the last change: ${vars.actor.en}.
 
 protect:
   - id: gap                               # the event history needs no trail, but has no data events
@@ -109,8 +110,9 @@ act:
   - id: restore
     title: Restore recording
     gate: >-
-      ${[params.trail, steps.audit.recorder].join(" ").trim()}: ${steps.audit.inWords.en}. Mend that? Check that the bucket (${listed(vars.bucket, "none")}) is yours.
-      A deleted trail or channel comes back without its KMS key, prefix, topic and data events. Last recorded change: ${vars.actor.en}.
+      ${[params.trail, steps.audit.recorder].join(" ").trim()}: ${steps.audit.inWords.en}. Fix that? Check that the bucket
+      (${listed(vars.bucket, "none")}) is yours. A deleted trail or channel comes back without its KMS key, prefix, topic and data events.
+      Last recorded change: ${vars.actor.en}.
     lock: audit-recording
     steps:
       - id: repair
@@ -144,5 +146,5 @@ verify:
   - finish:
       outcome: done
       message: >-
-        Recording works again. Take ${vars.since} to ${vars.restored} as the gap. Changes saved from it:
-        ${steps.gap.count.orValue("none, since CloudTrail could not be read")}. Export those of other regions within 90 days. Bucket: ${listed(vars.bucket, "none")}.
+        Recording works again. The gap is from ${vars.since} to ${vars.restored}. Changes saved from it: ${steps.gap.count.orValue("none,
+        since CloudTrail could not be read")}. Export those of other regions within 90 days. Bucket: ${listed(vars.bucket, "none")}.

@@ -1,13 +1,13 @@
 block: recorder-repair
-title: Give AWS Config its delivery channel back, and start its recorder
+title: Recreate the AWS Config delivery channel and start the recorder
 parameters:
   recorder: { type: string, description: Its name }
-  faults: { type: list, of: string, description: As audit-state names them }
-  bucket: { type: string, description: Where a new channel delivers }
+  faults: { type: list, of: string, description: "The faults, as audit-state reports them" }
+  bucket: { type: string, description: The bucket for a new delivery channel }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: channel                           # first, since no recorder starts without one
-    title: Make the delivery channel anew, to the bucket ${params.bucket}
+    title: Recreate the delivery channel for the bucket ${params.bucket}
     when: '"channel-deleted" in params.faults'
     action: aws.call
     with: { service: config, operation: PutDeliveryChannel, region: "${params.region}",

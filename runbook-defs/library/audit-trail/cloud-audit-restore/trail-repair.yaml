@@ -1,13 +1,13 @@
 block: trail-repair
-title: Make a trail anew or correct its settings, and start it
+title: Recreate or correct a trail, and start it
 parameters:
   trail: { type: string, description: Name or ARN }
-  faults: { type: list, of: string, description: As audit-state names them }
-  bucket: { type: string, description: Where it must deliver; empty leaves that }
+  faults: { type: list, of: string, description: "The faults, as audit-state reports them" }
+  bucket: { type: string, description: Where it must deliver; empty keeps the current bucket }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: create
-    title: Make the trail anew, without its former prefix, KMS key and data events
+    title: Recreate the trail, without its former prefix, KMS key and data events
     when: '"trail-deleted" in params.faults'
     action: aws.call
     with:

@@ -10,27 +10,27 @@ given:
     update: { update: { status: Successful } }
     arrives: [{}, { events: [{}] }]
     watching: { ready: true }
-  people: [{ at: enable, by: hanako, approve: true }, { at: enable, by: taro, approve: true }]
+  responders: [{ at: enable, by: hanako, approve: true }, { at: enable, by: taro, approve: true }]
 cases:
   - name: diagnose says what is off
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "off: audit. Ready pods of Falco: 4 of 6" }
   - name: the log is switched on, and Falco is restarted
-    more-people: [{ at: restart, by: hanako, approve: true }]
+    more-responders: [{ at: restart, by: hanako, approve: true }]
     expect:
       outcome: done
       ran: [enable, restart]
       inputs: { enable: { params: { logging: { clusterLogging: [{ enabled: true, types: [audit] }] } } } }
   - name: an abort leaves the log on
-    more-people: [{ at: restart, by: taro, choose: abort, reason: later }]
+    more-responders: [{ at: restart, by: taro, choose: abort, reason: later }]
     expect: { outcome: aborted, ran: [enable], undone: [] }
   - name: a cluster without Falco whose logs are on needs nothing
     params: { logs: [authenticator] }
     answers: { falco: {} }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [], message: on 0 nodes }
-  - name: somebody switches it on while people think
+  - name: someone switches it on before approval
     answers:
       falco: {}
       k8s-audit-broken/latest/cluster: [{}, { cluster: { logging: { clusterLogging: [{ enabled: true, types: [audit, authenticator] }] } } }]

@@ -1,12 +1,12 @@
 runbook: k8s-audit-falco-restore
-title: Get the audit log of a cluster and Falco going again
+title: Restore the audit log of a cluster and Falco
 category: audit-trail
 owner: "@platform-sre"
 summary: >-
-  If people agree, switches the control plane logs of EKS on again and waits for an audit event in CloudWatch Logs, and
-  restarts Falco if pods of it fail. Neither is undone. What happened while they were off was not recorded. Finding out
-  why, Falco's rules and outputs, a test that its alerts arrive, and the agent of GuardDuty (eks-addon-recover) are left to
-  a person. CloudTrail Lake is closed to new customers, so it reads CloudTrail's event history.
+  After approval, turns the EKS control plane logs back on and waits for an audit event in CloudWatch Logs. It also
+  restarts Falco if any of its pods fail. Neither is undone. Events while they were off were not recorded. Finding the
+  cause, checking Falco's rules and outputs, testing that its alerts arrive, and the GuardDuty agent (eks-addon-recover)
+  need manual work. CloudTrail Lake is closed to new customers, so it reads CloudTrail's event history.
 symptoms: [Kubernetes audit log stopped, control plane logging was disabled, Falco is down, no runtime alerts arrive]
 target: cluster
 max-duration: 90m
@@ -15,7 +15,7 @@ premise:                                  # checked again after approval; if fal
   - k8s-audit-broken: { logs: "${params.logs}", namespace: "${params.namespace}", falco: "${params.falco}" }
 parameters:
   logs: { type: list, of: string, default: [audit, authenticator], min: 1, max: 5,
-          description: "Those that must be on, of api, audit, authenticator, controllerManager and scheduler" }
+          description: "The log types that must be on: any of api, audit, authenticator, controllerManager and scheduler" }
   namespace: { type: name, default: falco, description: Namespace of Falco }
   falco: { type: name, default: falco, description: Its DaemonSet }
 triggers:
@@ -36,7 +36,7 @@ triggers:
 preflight:
   - id: named
     assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - { id: it, run: k8s-audit-state, with: { logs: "${params.logs}", namespace: "${params.namespace}", falco: "${params.falco}" } }
   - { id: changes, run: recent-changes, with: { resource: "${target.eks}", window: 7d } }
 
@@ -46,17 +46,17 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        The logs are on, and Falco runs on ${counted(steps.it.ready, "node")}. If the cluster has more, look at the node selector and the
-        tolerations of ${params.namespace}/${params.falco}. If no alerts arrive, look at falcosidekick.
+        The logs are on, and Falco runs on ${counted(steps.it.ready, "node")}. If the cluster has more, check the node selector and the
+        tolerations of ${params.namespace}/${params.falco}. If no alerts arrive, check falcosidekick.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Logs that are off: ${listed(steps.it.off, "none")}.
-        ${steps.it.wanted == 0 ? "Falco has no pods here" : "Ready pods of Falco: " + string(steps.it.ready) + " of " + string(steps.it.wanted)}.
-        It would switch those logs on, and restart Falco if pods fail. Look at who did this; if nobody owns up, use
-        compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes, "none were found")}.
+        Logs that are off: ${listed(steps.it.off, "none")}. ${steps.it.wanted == 0 ? "Falco has no pods here" : "Ready pods of Falco: " +
+        string(steps.it.ready) + " of " + string(steps.it.wanted)}. It would switch those logs on, and restart Falco if pods fail. Check who
+        did this; if nobody on your team did, use compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes,
+        "none were found")}.
 
 protect:
   - id: before
@@ -93,10 +93,10 @@ act:
     steps:
       - id: restart
         title: Restart Falco
-        gate: Only ${steps.it.ready} of ${counted(steps.it.wanted, "pod")} of Falco are Ready. Restart all? Each node is unwatched for a moment.
+        gate: Only ${steps.it.ready} of ${counted(steps.it.wanted, "pod")} of Falco are Ready. Restart all? Each node is briefly unmonitored.
         action: kubernetes.rollout
         with: { op: restart, kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
-        undo: { none: A restart cannot be taken back. }
+        undo: { none: A restart cannot be undone. }
       - id: watching
         title: Falco runs on all its nodes
         action: kubernetes.get
@@ -107,5 +107,5 @@ act:
     finish:
       outcome: done
       message: >-
-        The logs are on, and no pod of Falco fails. Tell the CSIRT of the gap, which ends now. Changes of the cluster, by which
-        to find its beginning: ${listed(steps.changes.changes, "none were found")}.
+        The logs are on, and no pod of Falco fails. Tell the CSIRT of the gap, which ends now. These cluster changes may show
+        when it began: ${listed(steps.changes.changes, "none were found")}.

@@ -11,19 +11,19 @@ given:
     job-not-resubmitted/reruns: {}
     submit: { jobId: j2 }
     ended: { jobs: [{ status: SUCCEEDED }] }
-  people: [{ at: submit, by: hanako, approve: true }]
+  responders: [{ at: submit, by: hanako, approve: true }]
 cases:
   - name: diagnose says why it failed
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: Host EC2 terminated }
   - name: it is submitted with the same parameters
     expect: { outcome: done, ran: [submit], inputs: { submit: { params: { jobDefinition: "bill:3", parameters: { day: "0104" } } } } }
   - name: an undo terminates the new job
     answers: { ended: { error: denied } }
-    more-people: [{ at: ended, by: taro, choose: undo, reason: wrong day }]
+    more-responders: [{ at: ended, by: taro, choose: undo, reason: wrong day }]
     expect: { undone: [submit], inputs: { submit/undo/terminate: { params: { jobId: j2 } } } }
-  - name: somebody submits it while people think
+  - name: someone submits it before approval
     answers: { job-not-resubmitted/reruns: [{}, { jobSummaryList: [{}] }] }
     expect: { outcome: no-action, ran: [], message: again already }
   - name: a failure proposes it

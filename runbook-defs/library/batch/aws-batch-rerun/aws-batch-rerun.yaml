@@ -3,10 +3,10 @@ title: Submit a failed job of AWS Batch again
 category: batch
 owner: "@platform-sre"
 summary: >-
-  Says why a job failed. If people agree, submits it once more with the same queue, definition, parameters and command,
-  and waits for its end. An undo terminates it; what it has written stays. Tasuki cannot read the values of environment
-  variables, so those of the definition apply. Array, multi-node and EKS jobs, jobs that depend on this one, and a
-  queue or compute environment that is disabled are left to a person.
+  Reports why a job failed. After approval, resubmits it with the same queue, definition, parameters and command, and
+  waits for it to finish. An undo terminates the new job, but what it has written stays. Tasuki cannot read the values
+  of environment variables, so the job definition's values apply. Array, multi-node and EKS jobs, dependent jobs, and a
+  disabled queue or compute environment need manual work.
 symptoms: [AWS Batch job failed, Spot host was terminated under a job, essential container in task exited]
 target: account
 max-duration: 12h
@@ -41,7 +41,7 @@ preflight:
       log: result.jobs[?0].container.logStreamName.orValue("")
   - id: plain
     assert: size(steps.old.jobs) == 1
-    message: ${params.job} is unknown, has not failed, or is not a job of one container.
+    message: ${params.job} is unknown, has not failed, or is not a single-container job.
 
 decide:
   - id: finding
@@ -49,15 +49,15 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${steps.old.jobs[0]} failed: ${steps.old.why}. It would submit it once more. Look at whether running twice does harm,
-        and at its log stream: ${listed(steps.old.log, "none")}.
+        ${steps.old.jobs[0]} failed: ${steps.old.why}. It would resubmit it. Check whether running it twice is safe, and its
+        log stream: ${listed(steps.old.log, "none")}.
 
 act:
   - id: submit
     title: Submit the job again
     gate: >-
       Submit ${steps.old.jobs[0]} once more? It starts from the beginning. If any of these variables was set at its
-      submission, say no, and submit it by hand: ${listed(steps.old.variables, "none")}.
+      submission, deny this request and submit it manually: ${listed(steps.old.variables, "none")}.
     action: aws.call
     with:
       service: batch

@@ -1,5 +1,5 @@
 guard: job-not-resubmitted
-title: Nobody has submitted the job of AWS Batch again
+title: Nobody has resubmitted the AWS Batch job
 parameters:
   job: { type: string, description: Its id }
   region: { type: string, description: Empty for the target's region }

@@ -11,51 +11,51 @@ given:
     schedule: {}
     stop: { gone: true }
     succeeded: { status: { conditions: [{ type: Complete, status: "True" }] } }
-  people: [{ at: again, by: hanako, approve: true }]
+  responders: [{ at: again, by: hanako, approve: true }]
 cases:
   - name: diagnose says how it failed
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "BackoffLimitExceeded. Last log line: connection refused" }
   - name: the diagnosis of an alert ends if the Job is gone
     mode: diagnose
     requester: "alert:main"
     answers: { job: { error: not-found, message: there is no Job shop/bill-1 } }
-    people: []
+    responders: []
     expect: { outcome: failed, message: "The diagnosis could not check it/job" }
   - name: the diagnosis of an alert says that it went on without the logs
     mode: diagnose
     requester: "alert:main"
     answers: { log: { error: denied } }
-    people: []
+    responders: []
     expect: { outcome: done, message: "The diagnosis is incomplete (could not check log" }
-  - name: a person who diagnoses is asked if the Job is gone
+  - name: a responder who diagnoses is asked if the Job is gone
     mode: diagnose
     answers: { job: { error: not-found } }
-    people: [{ at: it/job, by: taro, choose: abort, reason: gone }]
+    responders: [{ at: it/job, by: taro, choose: abort, reason: gone }]
     expect: { outcome: aborted }
   - name: a Job that failed is run again while the schedule rests
     expect: { outcome: done, ran: [suspend, start], finally: [resume], inputs: { start: { job: bill-1-rerun } } }
-  - name: a Job that still runs is not deleted unless somebody says so
+  - name: a Job that still runs is not deleted unless someone says so
     answers:
       job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: deleteRunning=true }
   - name: a Job that hangs is deleted first, and an abort resumes the schedule
     params: { deleteRunning: true }
     answers:
       job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] } }
       succeeded: { error: denied }
-    more-people: [{ at: succeeded, by: taro, choose: abort, reason: cannot be seen }]
+    more-responders: [{ at: succeeded, by: taro, choose: abort, reason: cannot be seen }]
     expect: { outcome: aborted, ran: [suspend, stop, start], finally: [resume] }
-  - name: a second failure is said, and a schedule that somebody suspended stays so
+  - name: a second failure is said, and a schedule that someone suspended stays so
     answers: { schedule: { spec: { suspend: true } }, succeeded: { status: { conditions: [{ type: Failed, status: "True" }] } } }
     expect: { outcome: failed, ran: [start], finally: [], message: failed too }
   - name: no Job is run again twice
     answers: { others: { items: [{ metadata: { name: bill-1-rerun, creationTimestamp: "2026-01-05T03:00:00Z" } }] } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: the schedule starts a Job while people think
+  - name: the schedule starts a Job before approval
     answers:
       job-not-rerun/latest/others:
         - {}

@@ -3,11 +3,11 @@ title: Run a Job of a CronJob again
 category: batch
 owner: "@platform-sre"
 summary: >-
-  Saves the logs of a Job that failed or hangs. If people agree, it suspends the CronJob, starts one new Job from the
-  CronJob's present template, waits for it, and resumes the CronJob. A Job that still runs is deleted first, and only with
-  "deleteRunning". Each Job is run again once at most.
-  What a Job writes cannot be taken back, and a program that takes its date from the clock works on today. A Job without
-  a CronJob, and checking the results, are left to a person. For AWS Batch use aws-batch-rerun.
+  Saves the logs of a Job that failed or hangs. After approval, it suspends the CronJob, starts one new Job from the
+  CronJob's current template, waits for it, and resumes the CronJob. A Job that is still running is deleted first, and
+  only with "deleteRunning". Each Job is rerun at most once. What a Job writes cannot be undone, and a program that reads
+  the date from the clock processes today's data. You must check the results yourself. Jobs without a CronJob are not
+  supported. For AWS Batch, use aws-batch-rerun.
 symptoms: [nightly batch failed, Job hangs, BackoffLimitExceeded, CronJob did not finish]
 target: cluster
 max-duration: 12h
@@ -17,7 +17,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   namespace: { type: name, description: Its namespace }
   job: { type: name, description: The Job that failed or hangs }
-  deleteRunning: { type: bool, default: false, description: "If it still runs, it hangs: delete it and its pods" }
+  deleteRunning: { type: bool, default: false, description: "If the Job is still running, treat it as hung: delete it and its pods" }
   within: { type: duration, default: 2h, min: 1m, max: 12h, description: How long the new Job may take }
 triggers:
   - source: alertmanager
@@ -45,15 +45,15 @@ preflight:
 decide:
   - id: ofCronJob
     assert: vars.cronJob != ""
-    message: '${params.job} has no CronJob, so make it anew where it came from. Last log line: ${listed(steps.log.last.orValue(""), "none")}'
+    message: '${params.job} has no CronJob, so recreate it from its source. Last log line: ${listed(steps.log.last.orValue(""), "none")}'
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.job} began at ${steps.it.job.created}. Its failure: ${listed(steps.it.job.failure, "none, it still runs")}.
-        Last log line: ${listed(steps.log.last.orValue(""), "none")}. It would run ${vars.cronJob} once more. Look at whether
-        the cause is gone, whether running twice does harm, and whether later Jobs did the work: ${listed(steps.it.later, "none")}.
+        ${params.job} began at ${steps.it.job.created}. Its failure: ${listed(steps.it.job.failure, "none, it still runs")}. Last
+        log line: ${listed(steps.log.last.orValue(""), "none")}. It would run ${vars.cronJob} once more. Check whether the cause is
+        gone, whether running it twice is safe, and whether later Jobs did the work: ${listed(steps.it.later, "none")}.
   - id: ended
     assert: steps.it.job.failure != "" || params.deleteRunning
     message: ${params.job} still runs, and may only be slow. If it hangs, start again with deleteRunning=true.
@@ -67,9 +67,8 @@ protect:
 act:
   - id: again
     gate: >-
-      Run ${vars.cronJob} once more, in place of ${params.job}${steps.it.job.failure == "" ? ", which still runs and is DELETED" : ""}?
-      It starts from the beginning, and what it writes stays.
-      Later Jobs that have not failed: ${listed(steps.it.later, "none")}.
+      Run ${vars.cronJob} once more, to replace ${params.job}${steps.it.job.failure == "" ? ", which still runs and is DELETED" : ""}?
+      It starts from the beginning, and what it writes stays. Later Jobs that have not failed: ${listed(steps.it.later, "none")}.
     lock: cronjob/${params.namespace}/${vars.cronJob}
     steps:
       - id: suspend
@@ -77,7 +76,7 @@ act:
         when: "!steps.schedule.suspended"
         action: kubernetes.patch
         with: { kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}", patch: { spec: { suspend: true } } }
-        undo: { none: It is resumed at the end in any case. }
+        undo: { none: It is always resumed at the end. }
       - id: stop
         title: Delete the Job that hangs, and its pods
         when: steps.it.job.failure == ""
@@ -93,7 +92,7 @@ act:
         title: Start the new Job
         action: kubernetes.start-cronjob
         with: { namespace: "${params.namespace}", cronJob: "${vars.cronJob}", job: "${steps.it.rerun}" }
-        undo: { none: "The Job goes on, since ending it halfway may do more harm. Delete it if it must stop." }
+        undo: { none: "The Job keeps running, because stopping it halfway may do more harm. Delete it if it must stop." }
       - id: succeeded
         title: The new Job succeeds
         action: kubernetes.get
@@ -112,7 +111,7 @@ act:
 verify:
   - id: failedAgain
     when: '"Failed" in steps.succeeded.conditions'
-    finish: { outcome: failed, message: "${steps.it.rerun} failed too. Read its logs, and mend the cause." }
+    finish: { outcome: failed, message: "${steps.it.rerun} failed too. Read its logs, and fix the cause." }
   - id: mended
     finish:
       outcome: done

@@ -1,5 +1,5 @@
 guard: job-not-rerun
-title: The Job has not succeeded, nobody has run it again, and no other of its CronJob runs
+title: The Job has not succeeded or been rerun, and no other Job of its CronJob is running
 parameters:
   namespace: { type: name, description: Its namespace }
   job: { type: name, description: Its name }

@@ -1,5 +1,5 @@
 block: job-state
-title: Read a Job, its CronJob, and what that has run since
+title: Read a Job, its CronJob, and the Jobs started since
 parameters:
   namespace: { type: name, description: Its namespace }
   job: { type: name, description: Its name }

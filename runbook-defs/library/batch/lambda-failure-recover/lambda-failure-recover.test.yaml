@@ -23,8 +23,8 @@ cases:
   - name: diagnose names the version before, and changes nothing
     mode: diagnose
     expect: { outcome: done, ran: [], asked: [], message: set its version to 10 }
-  - name: a fresh release is taken back
-    people: [ { at: rollBack, by: hanako, approve: true } ]
+  - name: a fresh release is rolled back
+    responders: [ { at: rollBack, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [rollBack],
               inputs: { rollBack: { params: { functionVersion: "10", revisionId: r1 } } } }
   - name: a canary is removed, and an undo gives it its share back
@@ -32,7 +32,7 @@ cases:
       aliases: { aliases: [ { name: live, functionVersion: "11",
                  routingConfig: { additionalVersionWeights: { "12": 0.5 } } } ] }
       succeeds: { error: denied }
-    people:
+    responders:
       - { at: rollBack, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: no help }
     expect:
@@ -42,13 +42,13 @@ cases:
   - name: a timeout is doubled, silence proves nothing, and an undo sets it back
     params: { steady: 1m }
     answers: { aliases: {}, succeeds: {} }
-    people:
+    responders:
       - { at: limit/prolong, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: no calls }
     expect: { inputs: { limit/prolong: { params: { timeout: 60 } }, limit/prolong/undo/shorten: { params: { timeout: 30 } } } }
   - name: memory that is used up is doubled before the timeout, and an undo sets it back
     answers: { aliases: {}, used: { rows: [ { share: "1" } ] }, succeeds: { error: denied } }
-    people:
+    responders:
       - { at: limit/enlarge, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: it is a leak }
     expect:
@@ -60,13 +60,13 @@ cases:
     expect: { outcome: done, ran: [], message: "900 s behind arn:aws:kinesis" }
   - name: a stream passes its bad records
     params: { skipRecords: true }
-    people: [ { at: stream/skip, by: hanako, approve: true } ]
+    responders: [ { at: stream/skip, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [stream/skip],
               inputs: { stream/skip: { params: { uuid: 22222222-2222-2222-2222-222222222222, maximumRetryAttempts: 3 } } } }
   - name: a stream that falls further behind gets its retries back
     params: { skipRecords: true }
     answers: { catchesUp: { value: 950000, points: [ { at: now+5m } ] } }
-    people:
+    responders:
       - { at: stream/skip, by: hanako, approve: true }
       - { at: stream/catchesUp, by: taro, choose: undo, reason: all records fail }
     expect: { inputs: { stream/skip/undo/repeat: { params: { maximumRetryAttempts: -1, bisectBatchOnFunctionError: false } } } }
@@ -78,7 +78,7 @@ cases:
   - name: concurrency is doubled, and an undo sets it back
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
                succeeds: { error: denied } }
-    people:
+    responders:
       - { at: limit/widen, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: too much load }
     expect:
@@ -87,13 +87,13 @@ cases:
         limit/widen/undo/narrow: { params: { reservedConcurrentExecutions: 5 } }
   - name: a function works once no call is throttled
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 } }
-    people: [ { at: limit/widen, by: hanako, approve: true } ]
+    responders: [ { at: limit/widen, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [limit/widen] }
   - name: throttles that go on are not taken for normal errors
     params: { steady: 1m, normal: 5 }
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
                succeeds: { value: 0.04, points: [ { at: now+5m } ] } }
-    people:
+    responders:
       - { at: limit/widen, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: abort, leave: true, reason: still throttled }
     expect: { outcome: aborted, ran: [limit/widen] }
@@ -109,10 +109,10 @@ cases:
   - name: normal errors are left alone
     answers: { errors: { average: 0.005 } }
     expect: { outcome: no-action, ran: [] }
-  - name: the errors end while people think
+  - name: the errors end before approval
     answers: { lambda-fails/rate/errors: [ { average: 0.5 }, { average: 0.005 } ] }
-    people: [ { at: rollBack, by: hanako, approve: true } ]
-    expect: { outcome: no-action, message: no more errors, ran: [] }
+    responders: [ { at: rollBack, by: hanako, approve: true } ]
+    expect: { outcome: no-action, message: normal for ten minutes, ran: [] }
   - name: an alarm on an alias names both
     alert: { source: cloudwatch, name: errors, account: "111122223333",
              labels: { namespace: AWS/Lambda, metric: Errors, FunctionName: invoices, Resource: "invoices:live" } }

@@ -3,14 +3,15 @@ title: Recover a Lambda function that fails or is throttled
 category: batch
 owner: "@platform-sre"
 summary: >-
-  Makes one change if a person agrees, leaves it in place, and then watches real calls. For errors it takes the first that
-  fits: it points the alias at toVersion, removes a canary of any age, or takes back a release of the last day; if $LATEST
-  runs, it doubles the memory that calls use up, or else the timeout that they reach. For throttles alone it doubles a reserved
-  concurrency. With skipRecords it lets a stream pass the records that always fail instead. It does nothing, even then, if errors
-  are "normal" and no call is throttled. A person sends dead letters again; see third-party-outage-degrade for SQS.
+  Makes one change after approval, leaves it in place, and then watches real invocations. For errors it applies the first fix
+  that fits: it points the alias at toVersion, removes a canary of any age, or rolls back a release from the last day. If $LATEST
+  runs, it doubles the memory if that is exhausted, or else the timeout if that is reached. For throttling alone it doubles the
+  reserved concurrency. With skipRecords it instead lets a stream skip records that always fail. It changes nothing, even then,
+  if the error rate is "normal" and nothing is throttled. You must redrive dead letters yourself; for SQS, see
+  third-party-outage-degrade.
 symptoms: [Lambda errors after a release, function is throttled, function times out, function runs out of memory]
 target: account
-max-duration: 45m                         # waits, holds and waiting for people do not count
+max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: function/${params.name}
 premise:                                  # checked again after approval; if false, the run ends
   - lambda-fails: { name: "${params.name}", alias: "${params.alias}", percent: "${params.normal}",
@@ -23,7 +24,7 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
   steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long calls must succeed at the end }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute
   - source: cloudwatch
     when: >-
       alert.labels.namespace == "AWS/Lambda" && has(alert.labels.FunctionName) && alert.labels.metric in
@@ -33,15 +34,15 @@ triggers:                                 # "start: propose" diagnoses, and a pe
             region: "${alert.region}" }
     start: propose
 
-preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - { id: rate, run: lambda-failures,
       with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
   - when: steps.rate.percent <= params.normal && steps.rate.throttled == 0
     finish:
       outcome: no-action
       message: >-
-        In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Look at the event source.
-        If a bad record blocks a stream although few calls fail, start with skipRecords=true and normal=0.
+        In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Check the event source. If a bad
+        record blocks a stream although few calls fail, start with skipRecords=true and normal=0.
   - { id: fn, run: lambda-state,
       with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
 
@@ -61,9 +62,9 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. No remedy fits
-        version ${steps.fn.version} of ${steps.fn.modified}. For errors, look at its log, role and what it calls, or give
-        "toVersion" or "skipRecords". For throttles, look at the account's quota and whether somebody reserved 0 to switch it off.
+        ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. No fix applies
+        to version ${steps.fn.version} of ${steps.fn.modified}. For errors, check its log, role and what it calls, or specify "toVersion"
+        or "skipRecords". For throttles, check the account's quota and whether someone reserved 0 to switch it off.
   - set:
       what: >-
         {"version": {"en": "version", "ja": "バージョン"}, "memory": {"en": "memory in MB", "ja": "メモリ（MB）"},
@@ -75,8 +76,8 @@ decide:
       outcome: done
       message: >-
         ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. It runs version
-        ${steps.fn.version} of ${steps.fn.modified}, and its longest call took ${steps.fn.longest} of ${steps.fn.timeout} s.
-        It would set its ${vars.what.en} to ${vars.remedy[1]}. Look at its log, and at the systems that it calls.
+        ${steps.fn.version} of ${steps.fn.modified}, and its longest call took ${steps.fn.longest} of ${steps.fn.timeout} s. It would set
+        its ${vars.what.en} to ${vars.remedy[1]}. Check its log, and the systems that it calls.
 
 act:
   - id: rollBack
@@ -93,7 +94,7 @@ act:
         name: ${steps.fn.alias}
         functionVersion: ${vars.version}
         routingConfig: { additionalVersionWeights: {} }
-        revisionId: ${steps.fn.revision}  # Lambda refuses if somebody has released meanwhile
+        revisionId: ${steps.fn.revision}  # Lambda refuses if someone has released meanwhile
     undo:
       - id: rollForward
         title: Point the alias back to where it was
@@ -108,12 +109,12 @@ act:
             functionVersion: ${steps.fn.version}
             routingConfig: { additionalVersionWeights: "${steps.fn.weights}" }
             revisionId: ${optional.ofNonZeroValue(steps.rollBack.revisionId.orValue(""))}    # nor is a later fix undone
-  - id: limit                             # asks first
+  - id: limit                             # needs approval
     when: vars.remedy[0] in ["memory", "timeout", "concurrency"]
     run: lambda-limit-raise
     with: { name: "${params.name}", limit: "${vars.remedy[0]}", to: "${int(vars.remedy[1])}", region: "${params.region}",
             from: '${vars.remedy[0] == "memory" ? steps.fn.memory : vars.remedy[0] == "timeout" ? steps.fn.timeout : steps.fn.reserved}' }
-  - id: stream                            # asks, and ends the run
+  - id: stream                            # needs approval, and ends the run
     when: params.skipRecords
     run: lambda-stream-unblock
     with: { name: "${params.name}", alias: "${steps.fn.alias}", region: "${params.region}" }
@@ -131,4 +132,4 @@ verify:
     every: ${min([params.steady, duration("1m")])}
     stable: ${params.steady}
     within: 25m
-  - finish: { outcome: done, message: "${params.name} works. Put the change into its code, and look at its dead letters." }
+  - finish: { outcome: done, message: "${params.name} works. Make the same change in its source code, and check its dead letters." }

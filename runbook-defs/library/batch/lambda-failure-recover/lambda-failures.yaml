@@ -1,5 +1,5 @@
 block: lambda-failures
-title: How often a function failed or was throttled in the last ten minutes
+title: Read the errors and throttles of a function in the last ten minutes
 parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: Only calls of this alias; empty for all }

@@ -1,5 +1,5 @@
 block: lambda-limit-raise
-title: Ask, and raise one limit of a function
+title: Raise one limit of a function after approval
 parameters:
   name: { type: string, description: Of the function }
   limit: { type: string, choices: [memory, timeout, concurrency], description: Which one }
@@ -10,7 +10,7 @@ steps:
   - id: enlarge
     title: Double the memory
     when: params.limit == "memory"
-    gate: Give ${params.name} ${params.to} MB in place of ${params.from}? Each millisecond then costs up to twice as much.
+    gate: Give ${params.name} ${params.to} MB instead of ${params.from}? Each millisecond then costs up to twice as much.
     action: aws.call
     with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
             params: { functionName: "${params.name}", memorySize: "${params.to}" } }
@@ -23,7 +23,7 @@ steps:
   - id: prolong
     title: Double the timeout
     when: params.limit == "timeout"
-    gate: Give ${params.name} ${params.to} s in place of ${params.from}? Its callers and queues must wait as long.
+    gate: Give ${params.name} ${params.to} s instead of ${params.from}? Its callers and queues must allow for that.
     action: aws.call
     with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
             params: { functionName: "${params.name}", timeout: "${params.to}" } }
@@ -36,7 +36,7 @@ steps:
   - id: widen
     title: Double the reserved concurrency
     when: params.limit == "concurrency"
-    gate: Let ${params.name} run ${counted(params.to, "time")} at once? What it calls gets up to twice the load.
+    gate: Let ${params.name} run ${counted(params.to, "time")} at once? Its dependencies get up to twice the load.
     action: aws.call
     with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
             params: { functionName: "${params.name}", reservedConcurrentExecutions: "${params.to}" } }

@@ -1,5 +1,5 @@
 block: lambda-state
-title: Which version of a function runs, and within which limits
+title: Read the version and limits of a function
 parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: Empty for its only alias }
@@ -12,7 +12,7 @@ steps:
     evidence: The aliases before any change
     keep: { meant: 'result.aliases.filter(a, params.alias in ["", a.name])', names: "result.aliases.map(a, a.name)" }
   - assert: size(steps.aliases.meant) == 1 || (params.alias == "" && size(steps.aliases.names) == 0)
-    message: Give as "alias" the one that fails. The function has ${listed(steps.aliases.names, "none")}.
+    message: Set "alias" to the one that fails. The function has ${listed(steps.aliases.names, "none")}.
   - set:
       version: steps.aliases.meant.map(a, a.functionVersion)[?0].orValue("$LATEST")
       weights: steps.aliases.meant.map(a, a.routingConfig.additionalVersionWeights)[?0].orValue({})
@@ -68,4 +68,4 @@ outputs:
   memory: steps.settings.memory
   memoryIsFull: steps.used.full.orValue(false)
   longest: int(steps.longest.max) / 1000
-  reserved: steps.concurrency.reservedConcurrentExecutions    # 0: none, or somebody has switched the function off
+  reserved: steps.concurrency.reservedConcurrentExecutions    # 0: none, or someone has switched the function off

@@ -1,8 +1,9 @@
 block: lambda-stream-unblock
-title: Ask, let a stream pass the records that always fail, and end the run
+title: Let a stream skip records that always fail after approval, and end the run
 summary: >-
-  Lambda repeats a failed batch until its records expire, and the shard waits. This has it split such a batch and give up after
-  three retries. It needs an on-failure destination, which is told of each skipped record. An undo brings none of them back.
+  Lambda retries a failed batch until its records expire, which blocks the shard. This block makes Lambda split such a batch
+  and give up after three retries. It needs an on-failure destination, which is notified of each skipped record. An undo does
+  not bring skipped records back.
 parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: The alias that the stream calls; empty for none }
@@ -20,11 +21,11 @@ steps:
         "splits": string(m.bisectBatchOnFunctionError), "destination": m.destinationConfig.onFailure.destination})
   - id: one
     assert: size(steps.mappings.endless) == 1
-    message: ${params.name} reads ${size(steps.mappings.endless)} streams whose batches are repeated without end. This needs exactly one.
+    message: ${params.name} reads ${size(steps.mappings.endless)} streams whose batches are retried indefinitely. This needs exactly one.
   - set: { mapping: "steps.mappings.endless[0]" }
   - id: noted
     assert: vars.mapping.destination != ""
-    message: Nothing would record which records are skipped. Give the mapping ${vars.mapping.uuid} an on-failure destination first.
+    message: Skipped records would not be reported anywhere. Give the mapping ${vars.mapping.uuid} an on-failure destination first.
   - id: behind
     action: aws.metric
     with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
@@ -36,7 +37,7 @@ steps:
       outcome: done
       message: >-
         ${params.name} is ${int(steps.behind.millis) / 1000} s behind ${vars.mapping.stream}. It would have Lambda skip records that
-        fail four times, and report them to ${vars.mapping.destination}. Look at its log: if all records fail, all would be skipped.
+        fail four times, and report them to ${vars.mapping.destination}. Check its log: if all records fail, all would be skipped.
   - id: skip
     title: Split failed batches, and give up after three retries
     gate: >-
@@ -47,7 +48,7 @@ steps:
             params: { uuid: "${vars.mapping.uuid}", bisectBatchOnFunctionError: true, maximumRetryAttempts: 3 } }
     undo:
       - id: repeat
-        title: Repeat failed batches without end again
+        title: Retry failed batches indefinitely again
         action: aws.call
         with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
                 params: { uuid: "${vars.mapping.uuid}", bisectBatchOnFunctionError: '${vars.mapping.splits == "true"}', maximumRetryAttempts: -1 } }
@@ -64,5 +65,5 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${params.name} catches up, and goes on skipping records that fail. Process those that ${vars.mapping.destination} names
-        before they expire from the stream. Then set the retries back, or put the setting into its code.
+        ${params.name} is catching up, and keeps skipping records that fail. Process those that ${vars.mapping.destination}
+        names before they expire from the stream. Then set the retries back, or add the setting to its source code.

@@ -1,5 +1,5 @@
 block: event-replay
-title: Ask, and send one rule the archived events of its bus again
+title: Replay archived events to one rule after approval
 parameters:
   rule: { type: string, description: Its ARN }
   bus: { type: string, description: The name of its bus }
@@ -18,19 +18,19 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        The rule runs, but its bus has not exactly one archive (${listed(steps.archives.names, "none")}). Replay by
-        hand.
+        The rule runs, but its bus does not have exactly one archive (${listed(steps.archives.names, "none")}). Replay
+        manually.
   - id: send
     title: Replay the events since ${params.from}
     gate: >-
       Send ${params.rule} the events from ${params.from} to ${params.to} again? They come out of order, and some a second
-      time. Agree only if its targets bear that. The archive may lack those of the last ten minutes.
+      time. Approve only if its targets can handle that. The archive may lack those of the last ten minutes.
     action: aws.call
     with: { service: events, operation: StartReplay, region: "${params.region}",
             params: { replayName: "${vars.replay}", eventStartTime: "${params.from}", eventEndTime: "${params.to}",
                       eventSourceArn: "${params.rule.split(':rule/')[0]}:archive/${steps.archives.names[0]}",
                       destination: { arn: "${vars.busArn}", filterArns: ["${params.rule}"] } } }
-    undo: { none: Events that were delivered cannot be taken back. }
+    undo: { none: Events that were delivered cannot be undone. }
   - id: sent
     title: The replay has ended
     action: aws.call
@@ -41,5 +41,5 @@ steps:
     every: 1m
     within: 6h
   - assert: steps.sent.status == "COMPLETED"
-    message: The replay is ${steps.sent.status} (${steps.sent.reason}). Look at which events have arrived.
+    message: The replay is ${steps.sent.status} (${steps.sent.reason}). Check which events arrived.
     on-failure: hold

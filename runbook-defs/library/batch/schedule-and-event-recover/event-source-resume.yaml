@@ -2,13 +2,13 @@ block: event-source-resume
 title: Enable a rule, start a pipe or redrive an execution, and wait for it
 parameters:
   name: { type: string, description: Its name or ARN }
-  kind: { type: string, description: What it names }
+  kind: { type: string, description: The kind of resource }
   bus: { type: string, description: The bus of a rule }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - when: params.kind == "rule"
     steps:
-      - id: enable                        # undo: disabled again, on a person's order
+      - id: enable                        # undo: disabled again, when a responder orders it
         title: Enable the rule
         action: aws.call
         with: { service: events, operation: EnableRule, region: "${params.region}",
@@ -47,7 +47,7 @@ steps:
         action: aws.call
         with: { service: stepfunctions, operation: RedriveExecution, region: "${params.region}",
                 params: { executionArn: "${params.name}" } }
-        undo: { none: What its steps have done cannot be taken back. }
+        undo: { none: The effects of its steps cannot be undone. }
       - id: ended
         title: The execution has ended
         action: aws.call
@@ -58,5 +58,5 @@ steps:
         every: 1m
         within: 6h
       - assert: steps.ended.status == "SUCCEEDED"
-        message: The execution is ${steps.ended.status} again (${steps.ended.error}). Mend the cause first.
+        message: The execution is ${steps.ended.status} again (${steps.ended.error}). Fix the cause first.
         on-failure: hold

@@ -1,8 +1,8 @@
 block: event-source-state
-title: Whether a rule, pipe, execution or schedule runs
+title: Read whether a rule, pipe, execution or schedule is running
 parameters:
   name: { type: string, description: Its name or ARN }
-  kind: { type: string, description: What it names }
+  kind: { type: string, description: The kind of resource }
   bus: { type: string, description: Its bus or group }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:

@@ -12,7 +12,7 @@ cases:
     expect: { outcome: done, ran: [], message: orders is DISABLED }
   - name: the rule is enabled, and alone gets what it missed
     params: { replayFrom: "2026-01-05T06:00:00Z" }
-    people:
+    responders:
       - { at: resume, by: hanako, approve: true }
       - { at: replay/send, by: hanako, approve: true }
       - { at: replay/send, by: taro, approve: true }
@@ -29,7 +29,7 @@ cases:
     expect: { outcome: handed-over, ran: [] }
   - name: an undo disables the rule again
     answers: { enabled: { error: denied } }
-    people:
+    responders:
       - { at: resume, by: hanako, approve: true }
       - { at: resume/enabled, by: taro, choose: undo, reason: no help }
       - { at: resume/enable/undo, by: taro, choose: retry }
@@ -37,7 +37,7 @@ cases:
   - name: an undo stops a pipe again
     params: { kind: pipe }
     answers: { pipe: { currentState: STOPPED }, started: { error: denied } }
-    people:
+    responders:
       - { at: resume, by: hanako, approve: true }
       - { at: resume/started, by: taro, choose: undo, reason: no help }
     expect: { ran: [resume/start], undone: [resume/start] }
@@ -46,15 +46,15 @@ cases:
     answers:
       execution: { status: FAILED, redriveStatus: REDRIVABLE }
       ended: [ { status: FAILED }, { status: SUCCEEDED, redriveDate: now+1d } ]
-    people: [ { at: resume, by: hanako, approve: true } ]
+    responders: [ { at: resume, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [resume/redrive] }
-  - name: a schedule is left to people
+  - name: a schedule is handed over
     params: { kind: schedule }
     answers: { schedule: { state: DISABLED } }
-    expect: { outcome: handed-over, ran: [], message: Enable it by hand }
-  - name: somebody enables the rule while people think
+    expect: { outcome: handed-over, ran: [], message: Enable it manually }
+  - name: someone enables the rule before approval
     answers: { event-source-stopped/source/rule: [ { state: DISABLED }, { state: ENABLED } ] }
-    people: [ { at: resume, by: hanako, approve: true } ]
+    responders: [ { at: resume, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: CloudTrail names the rule
     alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",

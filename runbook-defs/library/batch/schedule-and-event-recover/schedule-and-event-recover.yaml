@@ -1,12 +1,12 @@
 runbook: schedule-and-event-recover
-title: Make a rule, pipe or state machine run again
+title: Restart a rule, pipe or state machine
 category: batch
 owner: "@platform-sre"
 summary: >-
-  If a person agrees, it enables a rule of EventBridge, starts a pipe, or redrives a failed execution of Step Functions.
-  With replayFrom, and two more approvals, it sends a rule the events that it missed. What was delivered cannot be taken
-  back. Of a schedule of EventBridge Scheduler it only says the state, since a change needs the right to pass roles.
-  Targets, their permissions, dead letters and missed times of a schedule are left to a person.
+  After approval, enables an EventBridge rule, starts a pipe, or redrives a failed Step Functions execution. With
+  replayFrom and two more approvals, it replays the events that a rule missed. Delivered events cannot be undone. For an
+  EventBridge Scheduler schedule it only reports the state, because a change needs permission to pass roles. Targets,
+  their permissions, dead letters and missed schedule times need manual work.
 symptoms:
   - scheduled job did not start
   - EventBridge rule is disabled
@@ -19,10 +19,10 @@ premise:                                  # checked again after approval; if fal
                             anyway: "${params.replayFrom.hasValue()}",
                             region: "${params.region}" }
 parameters:
-  name: { type: string, max: 256, description: Its name; of an execution the ARN }
-  kind: { type: string, default: rule, choices: [rule, pipe, execution, schedule], description: What it names }
+  name: { type: string, max: 256, description: "Its name, or the ARN of an execution" }
+  kind: { type: string, default: rule, choices: [rule, pipe, execution, schedule], description: The kind of resource }
   bus: { type: string, default: default, max: 256, description: The bus of a rule or the group of a schedule }
-  replayFrom: { type: timestamp, optional: true, description: Send a rule its archived events since then; a day at most }
+  replayFrom: { type: timestamp, optional: true, description: Replay the rule's archived events since this time; at most one day back }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: eventbridge                   # not calls that failed, nor Tasuki's own
@@ -49,7 +49,7 @@ triggers:
     start: propose
 
 steps:
-  # Look.
+  # Diagnose.
   - assert: params.replayFrom.optMap(t, params.kind == "rule" && t < run.started && run.started - t <= duration("24h")).orValue(true)
     message: replayFrom is only for a rule, and has to be within the last day.
   - { id: source, run: event-source-state,
@@ -58,11 +58,11 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). ${{
-        "rule": "Look at its targets, their permissions and dead letters. Once they work, give replayFrom",
-        "pipe": "Look at its source, its filter and its log",
-        "execution": "It cannot be redriven. If it has to run, start a new execution with its input",
-        "schedule": "Enable it by hand if it is disabled, look at its role, and run what it has missed"}[params.kind]}.
+        ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). ${{ "rule":
+        "Check its targets, their permissions and dead letters. Once they work, give replayFrom", "pipe": "Check its
+        source, its filter and its log", "execution": "It cannot be redriven. If it has to run, start a new execution
+        with its input", "schedule": "Enable it manually if it is disabled, check its role, and run what it has
+        missed"}[params.kind]}.
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -70,7 +70,7 @@ steps:
       message: >-
         ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). It would
         ${steps.source.stopped ? "make it run again" : "leave that"}${params.replayFrom.hasValue() ? ", and replay its events" : ""}.
-        Look at who or what stopped it, and at whether that cause is gone.
+        Check who or what stopped it, and whether that cause is gone.
 
   # Change.
   - id: resume
@@ -78,11 +78,11 @@ steps:
     when: steps.source.stopped
     gate: >-
       Make ${params.name} run again? ${params.kind == "execution" ? "The step that failed runs once more, with the old definition"
-      : "Somebody may have stopped it on purpose, and its targets get events at once"}.
+      : "Someone may have stopped it on purpose, and its targets get events at once"}.
     run: event-source-resume
     with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}", region: "${params.region}" }
   - set: { gapEnd: now }
-  - id: replay                            # asks first
+  - id: replay                            # needs approval
     when: params.replayFrom.hasValue()
     run: event-replay
     with: { rule: "${steps.source.arn}", bus: "${params.bus}", from: "${params.replayFrom.value()}", to: "${vars.gapEnd}",
@@ -90,5 +90,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.name} ${params.kind == "execution" ? "has succeeded" : "runs"}. Look at what should have happened meanwhile:
-        a rule gets earlier events only by replayFrom, and never the times that its schedule has missed.
+        ${params.name} ${params.kind == "execution" ? "has succeeded" : "runs"}. Check what was missed: a rule gets earlier
+        events only with replayFrom, and missed schedule times are never repeated.

@@ -3,9 +3,9 @@ title: Abort a bad canary or blue-green update of Argo Rollouts
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Once people agree, aborts the update, so that Argo Rollouts sends all traffic to the stable version again. The Rollout
-  keeps the bad template and stays Degraded until you revert that in Git. An undo lets the update begin anew.
-  An update that is fully promoted cannot be aborted, and is left to a person.
+  After approval, aborts the update so that Argo Rollouts sends all traffic to the stable version again. The Rollout
+  keeps the bad template and stays Degraded until you revert it in Git. An undo restarts the update. A fully promoted
+  update cannot be aborted and needs manual work.
 symptoms: [canary returns errors, Argo Rollout is paused on a bad version, blue-green preview is broken]
 target: cluster
 max-duration: 45m
@@ -40,8 +40,8 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${params.rollout} has no update under way, or no stable version to return to. Revert the release in Git, or use
-        "kubectl argo rollouts undo".
+        ${params.rollout} has no update in progress, or no stable version to return to. Revert the release in Git, or
+        use "kubectl argo rollouts undo".
   - id: stable
     title: Is the stable version still there?
     action: kubernetes.list
@@ -55,9 +55,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.rollout} runs ${counted(steps.rollout.updated, "pod")} of the new version (${listed(steps.rollout.images, "of a workloadRef")}), and
-        ${counted(steps.stable.ready[0], "Ready pod")} of the stable one, of ${steps.rollout.wanted} wanted. It would abort the update.
-        Look at its AnalysisRuns, and at whether the new version has migrated data.
+        ${params.rollout} runs ${counted(steps.rollout.updated, "pod")} of the new version (${listed(steps.rollout.images, "of a
+        workloadRef")}), and ${counted(steps.stable.ready[0], "Ready pod")} of the stable one, of ${steps.rollout.wanted} wanted. It would
+        abort the update. Check its AnalysisRuns, and whether the new version has migrated data.
 
 protect:
   - id: before
@@ -81,7 +81,7 @@ act:
         uid: "${steps.rollout.uid}", subresource: status, patch: { status: { abort: true } } }
     undo:
       - id: resume
-        title: Let the update begin anew
+        title: Restart the update
         action: kubernetes.patch
         with:
           { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}",
@@ -98,7 +98,7 @@ verify:
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
   - id: seen
-    title: Argo Rollouts has carried the abort out
+    title: Argo Rollouts has completed the abort
     action: kubernetes.get
     with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
     keep: { aborted: 'result.?status.?abortedAt.hasValue() && result.?status.?abort.orValue(false) == true' }

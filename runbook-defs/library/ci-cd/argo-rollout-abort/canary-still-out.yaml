@@ -1,5 +1,5 @@
 guard: canary-still-out
-title: The Argo Rollout still runs its new version beside the stable one
+title: The Argo Rollout still runs its new version alongside the stable one
 parameters:
   namespace: { type: name, description: Its namespace }
   rollout: { type: name, description: Name of the Rollout }
@@ -17,4 +17,4 @@ steps:
     message: The update of ${params.rollout} has been aborted or fully promoted meanwhile.
   - id: same
     assert: params.version in ["", steps.latest.fresh]
-    message: Somebody has deployed another version of ${params.rollout} meanwhile. Diagnose again.
+    message: Someone has deployed another version of ${params.rollout} meanwhile. Diagnose again.

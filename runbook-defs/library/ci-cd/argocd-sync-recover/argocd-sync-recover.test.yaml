@@ -16,7 +16,7 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: "on purpose: Deployment/api" }
   - name: a sync that hangs is broken off, and the revision that was shown is synced
-    people: [{ at: mend, by: hanako, approve: true }]
+    responders: [{ at: mend, by: hanako, approve: true }]
     expect: { outcome: done, ran: [stop, sync], inputs: { sync: { revision: 9be41aa, prune: false } } }
   - name: a claim is never pruned
     params: { application: shop, prune: true }
@@ -28,21 +28,21 @@ cases:
     mode: diagnose
     answers: { app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } } }
     expect: { outcome: done, ran: [], message: restart argocd-repo-server }
-  - name: the repo server is restarted, and an abort has nothing to take back
+  - name: the repo server is restarted, and an abort has nothing to revert
     answers:
       app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } }
       healthy: { error: denied }
-    people: [{ at: repo, by: hanako, approve: true }, { at: healthy, by: taro, choose: abort, reason: no help }]
+    responders: [{ at: repo, by: hanako, approve: true }, { at: healthy, by: taro, choose: abort, reason: no help }]
     expect: { outcome: aborted, ran: [repo], undone: [] }
-  - name: credentials are left to a person
+  - name: credentials are handed over
     answers: { app: { status: { conditions: [{ type: ComparisonError, message: authentication required }] } } }
     expect: { outcome: handed-over, ran: [], message: authentication required }
   - name: a young sync is left alone
     params: { application: shop, patience: 3h }
     expect: { outcome: no-action, ran: [] }
-  - name: it syncs while people think
+  - name: it syncs before approval
     answers: { argocd-sync-behind/latest/app: [{}, { status: { sync: { status: Synced } } }] }
-    people: [{ at: mend, by: hanako, approve: true }]
+    responders: [{ at: mend, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: in sync again }
   - name: an alert names the Application
     alert: { name: ArgoCdAppSyncFailed, labels: { cluster: prod-a, name: shop } }

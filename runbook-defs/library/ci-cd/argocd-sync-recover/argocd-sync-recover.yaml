@@ -3,10 +3,11 @@ title: Get an Argo CD Application in sync again
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  If people agree, breaks off a sync that hangs and syncs the very revision that they were shown, which overwrites changes
-  by hand; or restarts the repo server if that does not answer. It prunes only with "prune", at most ten objects, and no
-  claim, volume, namespace or definition. It refuses an Application whose automatic sync was paused, as after a rollback.
-  A sync is taken back with release-rollback. Credentials, broken manifests and immutable fields are left to a person.
+  After approval, terminates a sync that hangs and syncs exactly the revision that the approvers saw, which overwrites
+  manual changes. If the repo server does not respond, it restarts that instead. It prunes only with "prune", at most ten
+  objects, and never a claim, volume, namespace or definition. It refuses an Application whose automatic sync was paused,
+  for example after a rollback. To undo a sync, use release-rollback. Credentials, broken manifests and immutable fields
+  need manual work.
 symptoms:
   - Argo CD sync failed
   - Application is OutOfSync
@@ -22,8 +23,8 @@ premise:                                  # checked again after approval; if fal
 parameters:
   application: { type: name, description: Name of the Application }
   namespace: { type: name, default: argocd, description: Namespace of the Application }
-  prune: { type: bool, default: false, description: Also delete what Git has no more }
-  patience: { type: duration, default: 15m, min: 1m, max: 1d, description: A sync that runs for longer hangs }
+  prune: { type: bool, default: false, description: Also delete resources that are no longer in Git }
+  patience: { type: duration, default: 15m, min: 1m, max: 1d, description: A sync that runs longer than this counts as hung }
 triggers:
   - source: alertmanager
     when: alert.name in ["ArgoCdAppSyncFailed", "ArgoCdAppOutOfSync", "ArgoCdAppUnknown", "ArgocdServiceNotSynced"]
@@ -49,14 +50,14 @@ decide:
       outcome: handed-over
       message: >-
         Another sync of ${params.application} would not help. Argo CD says: ${listed(vars.app.errors + [vars.app.says], "nothing")}.
-        Look at the credentials of repository and cluster, and at the manifests. An immutable field needs a new object.
+        Check the credentials of repository and cluster, and the manifests. An immutable field needs a new object.
   - id: findingRepo
     when: run.mode == "diagnose" && vars.repoDown
     finish:
       outcome: done
       message: >-
-        Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}. It would restart argocd-repo-server.
-        Look at whether that runs out of memory, and whether Git answers.
+        Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}. It would restart argocd-repo-server. Check
+        whether that runs out of memory, and whether Git answers.
   - id: notPaused
     assert: vars.repoDown || !vars.app.paused
     message: The automatic sync of ${params.application} was paused. A sync may bring back a release that was rolled back.
@@ -64,15 +65,15 @@ decide:
     assert: >-
       !params.prune || size(vars.app.surplus) <= 10
       && !vars.app.surplus.exists(s, s.matches("^(PersistentVolume(Claim)?|Namespace|CustomResourceDefinition)/"))
-    message: 'A person has to prune these, since they are many or may hold data: ${vars.app.surplus.join(", ")}.'
+    message: 'Prune these manually, because there are many or they may hold data: ${vars.app.surplus.join(", ")}.'
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${params.application} is ${vars.app.sync}. Its last sync: ${listed(vars.app.says, "none")}. It would sync it to
-        ${vars.wanted}. Look at whether somebody changed these on purpose: ${listed(vars.app.differing, "none")}.
-        No longer in Git: ${listed(vars.app.surplus, "nothing")}.
+        ${vars.wanted}. Check whether someone changed these on purpose: ${listed(vars.app.differing, "none")}. No longer
+        in Git: ${listed(vars.app.surplus, "nothing")}.
 
 protect:
   - id: before
@@ -88,7 +89,7 @@ act:
     gate: Restart argocd-repo-server? No Application can be compared meanwhile.
     action: kubernetes.rollout
     with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: argocd-repo-server }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
   - id: mend
     when: "!vars.repoDown"
     gate: >-
@@ -98,7 +99,7 @@ act:
       - when: vars.hangs
         steps:
           - id: stop
-            title: Break off the sync that hangs
+            title: Terminate the sync that hangs
             action: argocd.terminate
             with: { namespace: "${params.namespace}", application: "${params.application}" }
             undo: { none: The next sync takes its place. }

@@ -1,5 +1,5 @@
 block: argocd-sync-state
-title: Read how far an Application is from Git, and why
+title: Read how an Application differs from Git, and why
 parameters:
   namespace: { type: name, description: Namespace of the Application }
   application: { type: name, description: Name of the Application }

@@ -15,34 +15,34 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: "shop/Build has failed: Test, timed out" }
   - name: the stage is retried
-    people: [ { at: again, by: hanako, approve: true } ]
+    responders: [ { at: again, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [retry], inputs: { retry: { params: { stageName: Build } } } }
   - name: a workflow that fails again is not repeated again
     params: { githubRun: "42" }
     answers: { workflow: { finished: true } }
-    people: [ { at: again, by: hanako, approve: true } ]
+    responders: [ { at: again, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [rerun] }
-  - name: an undo takes nothing back
+  - name: an undo reverts nothing
     answers: { execution: { error: denied } }
-    people:
+    responders:
       - { at: again, by: hanako, approve: true }
       - { at: execution, by: taro, choose: undo, reason: no help }
     expect: { ran: [retry], undone: [] }
-  - name: a missing right is not repeated
+  - name: a missing permission is not repeated
     answers:
       stages:
         stageStates:
           - { stageName: Deploy, latestExecution: { status: Failed },
               actionStates: [ { latestExecution: { status: Failed, errorDetails: { code: PermissionError } } } ] }
     expect: { outcome: handed-over, ran: [], message: fixed=true }
-  - name: a run that somebody cancelled is left alone
+  - name: a run that someone cancelled is left alone
     params: { githubRun: "42" }
     answers: { github: { status: cancelled, finished: true } }
     expect: { outcome: no-action, ran: [] }
-  - name: somebody reruns it while people think
+  - name: someone reruns it before approval
     params: { githubRun: "42" }
     answers: { pipeline-still-failed/last/github: [ { status: failure }, { status: in_progress } ] }
-    people: [ { at: again, by: hanako, approve: true } ]
+    responders: [ { at: again, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: CodePipeline names the pipeline
     alert: { source: eventbridge, name: CodePipeline Pipeline Execution State Change, account: "111122223333",

@@ -3,10 +3,10 @@ title: Run the failed part of a pipeline again
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  For CodePipeline and GitHub Actions. If a person agrees, it runs what has failed once more, and waits for the result.
-  What that deploys is not taken back. In CodePipeline it says the error, and does not repeat what lacks rights or was
-  rejected. Of GitHub it reads neither the log nor whether a newer run has deployed. Mending code, runners and expired
-  credentials is left to a person. For a release that runs and is bad, use release-rollback.
+  For CodePipeline and GitHub Actions. After approval, it reruns the failed part and waits for the result. What the
+  pipeline deploys is not undone. For CodePipeline it reports the error, and does not retry an action that lacks
+  permissions or was rejected. For GitHub it reads neither the log nor whether a newer run has deployed. Fixing code,
+  runners and expired credentials needs manual work. For a bad release that is already running, use release-rollback.
 symptoms:
   - CI build or deploy pipeline failed
   - GitHub Actions workflow is flaky
@@ -18,7 +18,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   pipeline: { type: string, max: 100, description: Its name in CodePipeline; for GitHub the project in tasuki.yml }
   githubRun: { type: string, default: "", pattern: "[0-9]{0,20}", description: The id of a run of GitHub Actions }
-  fixed: { type: bool, formerly: mended, default: false, description: The missing right or credential is there now }
+  fixed: { type: bool, formerly: mended, default: false, description: The missing permission or credential has been fixed }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: eventbridge
@@ -40,22 +40,22 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${steps.last.place} has failed: ${steps.last.error}. A repeat would not help. After a rejection ask who rejected it.
-        Else mend the role, connection or setting, and start again with fixed=true.
+        ${steps.last.place} has failed: ${steps.last.error}. A retry would not help. After a rejection ask who rejected it.
+        Otherwise fix the role, connection or setting, and start again with fixed=true.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.last.place} has failed: ${steps.last.error}. It would run the failed part once more. Look at its log: a
-        repeat only helps against a flaky test, a lost runner or an outage that is over.
+        ${steps.last.place} has failed: ${steps.last.error}. It would run the failed part once more. Check its log: a
+        retry only helps with a flaky test, a lost runner or an outage that is over.
 
 act:
   - id: again
     title: Run what has failed again
     gate: >-
       Run the failed part of ${steps.last.place} again? If it succeeds, the pipeline goes on and deploys that revision.
-      Agree only if nothing newer has been deployed.
+      Approve only if nothing newer has been deployed.
     steps:
       - id: retry
         title: Retry the failed actions of the stage
@@ -64,13 +64,13 @@ act:
         with: { service: codepipeline, operation: RetryStageExecution, region: "${params.region}",
                 params: { pipelineName: "${params.pipeline}", stageName: "${steps.last.stage}",
                           pipelineExecutionId: "${steps.last.execution}", retryMode: FAILED_ACTIONS } }
-        undo: { none: What a pipeline has done is not taken back. }
+        undo: { none: The effects of a pipeline are not undone. }
       - id: rerun
         title: Rerun the failed jobs
         when: params.githubRun != ""
         action: github.workflow
         with: { op: rerun-failed, project: "${params.pipeline}", id: "${params.githubRun}" }
-        undo: { none: What a workflow has done is not taken back. }
+        undo: { none: The effects of a workflow are not undone. }
 
 verify:                                   # at first both still show the old failure, so the end has to last
   - id: execution
@@ -94,5 +94,5 @@ verify:                                   # at first both still show the old fai
   - when: steps.execution.status.orValue("") != "Succeeded" && !steps.workflow.succeeded.orValue(false)
     finish:
       outcome: handed-over
-      message: ${params.pipeline} has not succeeded this time either. Do not repeat it again; read its log.
-  - finish: { outcome: done, message: "${params.pipeline} has succeeded. Note what was flaky, so that it is mended." }
+      message: ${params.pipeline} failed again. Do not retry it; read its log.
+  - finish: { outcome: done, message: "${params.pipeline} has succeeded. Note what was flaky, so that it gets fixed." }

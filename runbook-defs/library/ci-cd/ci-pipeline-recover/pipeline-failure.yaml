@@ -1,5 +1,5 @@
 block: pipeline-failure
-title: What has failed in a pipeline
+title: Find what failed in a pipeline
 parameters:
   pipeline: { type: string, description: Its name or project }
   githubRun: { type: string, description: The id of a run of GitHub Actions; empty for CodePipeline }

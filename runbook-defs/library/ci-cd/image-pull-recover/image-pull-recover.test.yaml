@@ -23,13 +23,13 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: "It would set r.example/api:1.7@sha256:aa" }
   - name: the Deployment is pinned
-    people: [{ at: pin, by: hanako, approve: true }]
+    responders: [{ at: pin, by: hanako, approve: true }]
     expect: { outcome: done, ran: [pin] }
   - name: an undo goes back to the revision before
     answers: { ready: { error: denied } }
-    people: [{ at: pin, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: no help }]
+    responders: [{ at: pin, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: no help }]
     expect: { undone: [pin], inputs: { pin/undo/unpin: { toRevision: 4 } } }
-  - name: a refusal of the registry is left to a person
+  - name: a refusal of the registry is handed over
     answers: { events: { events: [{ message: "Failed to pull image: 403 Forbidden" }] } }
     expect: { outcome: handed-over, ran: [], message: 403 Forbidden }
   - name: a new release goes to its rollback
@@ -40,13 +40,13 @@ cases:
   - name: another fault is not this runbook's
     answers: { app: { fault: { status: CrashLoopBackOff } } }
     expect: { outcome: no-action, ran: [] }
-  - name: the image is pushed while people think
+  - name: the image is pushed before approval
     answers: { workload-fails/latest: [{ failing: 1 }, {}] }
-    people: [{ at: pin, by: hanako, approve: true }]
+    responders: [{ at: pin, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [] }
-  - name: a release of somebody else is not overwritten
+  - name: a release of someone else is not overwritten
     answers: { workload-may-roll/current: { release: { revision: 5 } } }
-    people: [{ at: pin, by: hanako, approve: true }, { at: pin, by: taro, choose: abort, reason: deployed anew }]
+    responders: [{ at: pin, by: hanako, approve: true }, { at: pin, by: taro, choose: abort, reason: deployed anew }]
     expect: { outcome: aborted, ran: [] }
   - name: a container that waits for its image proposes it
     alert: { name: KubeContainerWaiting, labels: { cluster: prod-a, namespace: shop, pod: api-2, reason: ImagePullBackOff } }

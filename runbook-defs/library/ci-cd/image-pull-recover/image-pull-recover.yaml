@@ -1,12 +1,13 @@
 runbook: image-pull-recover
-title: Get pods an image that can be pulled
+title: Recover pods that cannot pull their image
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Reads why an image cannot be pulled. If its tag is gone and pods of the Deployment still run it, it pins the Deployment
-  to their digest; or to the "image" that you give, such as a copy in ECR. A person approves that, and it stays: put it into
-  Git too. A new release that cannot be pulled goes to release-rollback. Credentials, the network, rebuilding, archived
-  images, and workloads that are no Deployments or that GitOps would set back are left to a person. It checks no signature.
+  Finds out why an image cannot be pulled. If its tag is gone and pods of the Deployment still run it, it pins the
+  Deployment to their digest, or to the "image" that you specify, such as a copy in ECR. The change needs approval and
+  stays, so commit it to Git too. A new release that cannot be pulled is handed over to release-rollback. Credentials, the
+  network, rebuilds, archived images, workloads other than Deployments, and workloads that GitOps would revert need manual
+  work. It does not check signatures.
 symptoms:
   - ImagePullBackOff
   - ErrImagePull
@@ -23,7 +24,7 @@ parameters:
   workload:
     type: string
     pattern: (Pod|Deployment|StatefulSet|DaemonSet)/[-a-z0-9.]+
-    description: Pod/NAME for the workload of that pod, or such as Deployment/api
+    description: A workload such as Deployment/api, or Pod/NAME for the workload of that pod
   image: { type: string, optional: true, pattern: "[^ @]+@sha256:[0-9a-f]{64}", description: An image to use instead; by digest }
   steady: { type: duration, default: 2m, min: 5s, max: 1h, description: How long the pods must stay healthy }
 triggers:
@@ -78,16 +79,16 @@ decide:
       outcome: handed-over
       message: >-
         ${vars.fault.pod} cannot pull its image: ${steps.events.why}. An image to set where the workload is defined:
-        ${listed(vars.image, "none is known")}. For 401 or 403 look at the node's role and the pull secret; for a timeout at
-        NAT and the VPC endpoints of ECR and S3; for "no match for platform" at the node's architecture. For a rate limit,
-        copy it to ECR and give "image". Do not restart pods that run.
+        ${listed(vars.image, "none is known")}. For 401 or 403, check the node's role and the pull secret; for a timeout,
+        NAT and the VPC endpoints of ECR and S3; for "no match for platform", the node's architecture. For a rate limit,
+        copy it to ECR and specify "image". Do not restart pods that run.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${vars.name} cannot pull its image: ${steps.events.why}. It would set ${vars.image}.
-        Look at who removed the tag, and at the lifecycle policy of the repository, which may have deleted the digest too.
+        ${vars.name} cannot pull its image: ${steps.events.why}. It would set ${vars.image}. Check who removed the tag,
+        and the lifecycle policy of the repository, which may have deleted the digest too.
 
 protect:
   - id: before
@@ -97,7 +98,7 @@ protect:
     evidence: The Deployment before any change
   - id: same
     assert: steps.before.image == steps.pods.wanted
-    message: ${vars.name} has another image than its pod ${vars.fault.pod} by now. Wait for its rollout.
+    message: ${vars.name} now has a different image from its pod ${vars.fault.pod}. Wait for its rollout.
 
 act:
   - lock: workload/${params.namespace}/${vars.name}

@@ -11,25 +11,25 @@ given:
         - { pipelineExecutionId: older-bad }
     before: {}
     deployed: { stageStates: [{ stageName: Deploy, latestExecution: { pipelineExecutionId: r1, type: ROLLBACK, status: Succeeded } }] }
-  people: [{ at: back, by: hanako, approve: true }]
+  responders: [{ at: back, by: hanako, approve: true }]
 cases:
   - name: diagnose names the commit that it would deploy
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: again (4f2d1c0) }
-  - name: the stage goes back to what ran before, and not to a release that was taken back
+  - name: the stage goes back to what ran before, and not to a release that was rolled back
     expect: { outcome: done, ran: [back], inputs: { back: { params: { targetPipelineExecutionId: 11111111-1111-1111-1111-111111111111 } } } }
   - name: a rollback that fails holds the run, and an undo deploys nothing
     answers:
       deployed: { stageStates: [{ stageName: Deploy, latestExecution: { pipelineExecutionId: r1, type: ROLLBACK, status: Failed } }] }
-    more-people: [{ at: deployed, by: taro, choose: undo, reason: by hand }]
+    more-responders: [{ at: deployed, by: taro, choose: undo, reason: by hand }]
     expect: { outcome: failed, ran: [back], undone: [] }
   - name: a fix that was deployed meanwhile is not rolled back
     answers:
       stage-unchanged/latest/stages: { stageStates: [{ stageName: Deploy, latestExecution: { pipelineExecutionId: fix } }] }
-    more-people: [{ at: back, by: taro, choose: abort, reason: a fix is out }]
+    more-responders: [{ at: back, by: taro, choose: abort, reason: a fix is out }]
     expect: { outcome: aborted, ran: [] }
-  - name: somebody rolls it back while people think
+  - name: someone rolls it back before approval
     answers:
       stage-unchanged/latest/stages:
         - { stageStates: [{ stageName: Deploy, latestExecution: { pipelineExecutionId: bad } }] }
@@ -37,5 +37,5 @@ cases:
     expect: { outcome: no-action, ran: [] }
   - name: a rollback is not rolled back to the bad release
     answers: { stages: { stageStates: [{ stageName: Deploy, latestExecution: { type: ROLLBACK, status: Succeeded } }] } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [], message: toExecution }

@@ -3,9 +3,9 @@ title: Roll a stage of CodePipeline back
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Once a person agrees, runs one stage again with the artifacts and variables of the last execution before that succeeded
-  in it. It is never undone: going forward is a new release. It does not check for migrated data or the health of the
-  application, and does not stop the pipeline, so the next commit deploys the bad change again unless you revert it.
+  After approval, reruns one stage with the artifacts and variables of the previous execution that succeeded in it. This
+  is never undone: going forward again is a new release. It does not check for migrated data or the health of the
+  application. It does not stop the pipeline, so the next commit deploys the bad change again unless you revert it.
 symptoms: [CodePipeline deployed a bad release, deploy stage has to go back]
 target: account
 max-duration: 2h
@@ -16,7 +16,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   pipeline: { type: string, pattern: "[A-Za-z0-9.@_-]{1,100}", description: Its name }
   stage: { type: string, pattern: "[A-Za-z0-9.@_-]{1,100}", description: The stage that deploys }
-  toExecution: { type: string, optional: true, pattern: "[-0-9a-f]{36}", description: The execution to go back to; else the one before }
+  toExecution: { type: string, optional: true, pattern: "[-0-9a-f]{36}", description: The execution to go back to; otherwise the one before }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 
 preflight:
@@ -39,23 +39,23 @@ preflight:
 decide:
   - id: already
     when: steps.stage.rolledBack && !params.toExecution.hasValue()
-    finish: { outcome: no-action, message: '${params.stage} has been rolled back already. To go further back, give "toExecution".' }
+    finish: { outcome: no-action, message: '${params.stage} has been rolled back already. To go further back, specify "toExecution".' }
   - id: idle
     assert: '!(steps.stage.status in ["InProgress", "Stopping"])'
     message: ${params.stage} still runs the execution ${steps.stage.execution}. Wait, or stop it.
   - set: { found: "steps.history.earlier.filter(e, e.id == params.toExecution.orValue(e.id))" }
   - id: known
     assert: size(vars.found) > 0
-    message: No earlier execution succeeded in ${params.stage}, or not the one that was named.
+    message: No earlier execution succeeded in ${params.stage}, or not the one that you specified.
   - set: { to: "vars.found[0]" }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.stage} last ran the execution ${steps.stage.execution}, which ${steps.stage.status == "Succeeded" ? "succeeded" : "did not succeed"}.
-        It would deploy ${vars.to.id} of ${vars.to.at} again (${listed(vars.to.commits, "no source revision is recorded")}).
-        Look at whether the release has migrated data. CodePipeline refuses if the pipeline was edited since.
+        ${params.stage} last ran the execution ${steps.stage.execution}, which ${steps.stage.status == "Succeeded" ? "succeeded" : "did not
+        succeed"}. It would deploy ${vars.to.id} of ${vars.to.at} again (${listed(vars.to.commits, "no source revision is recorded")}).
+        Check whether the release has migrated data. CodePipeline refuses if the pipeline was edited since.
 
 protect:
   - id: before
@@ -66,7 +66,7 @@ protect:
     on-failure: continue                  # an installation may have no store for evidence
 
 act:
-  - id: back                              # if the answer is lost, a person is asked, so that it never deploys twice
+  - id: back                              # if the answer is lost, a responder is asked, so that it never deploys twice
     title: Roll ${params.stage} back
     gate: >-
       Roll ${params.stage} of ${params.pipeline} back to the execution ${vars.to.id} of ${vars.to.at}
@@ -95,10 +95,10 @@ verify:
     until: result.status == "Succeeded"
     give-up:
       when: result.status in ["Failed", "Stopped", "Cancelled"]
-      message: The rollback did not succeed. Look at the failed action, and retry the stage in CodePipeline.
+      message: The rollback did not succeed. Check the failed action, and retry the stage in CodePipeline.
     every: 10s
     within: 1h
   - id: rolledBack
     finish:
       outcome: done
-      message: ${params.stage} runs ${vars.to.id} again. Look at the application, and revert the change before the next commit.
+      message: ${params.stage} runs ${vars.to.id} again. Check the application, and revert the change before the next commit.

@@ -1,5 +1,5 @@
 block: stage-state
-title: What a stage of CodePipeline ran last
+title: Read the latest execution of a CodePipeline stage
 parameters:
   pipeline: { type: string, description: Its name }
   stage: { type: string, description: Name of the stage }

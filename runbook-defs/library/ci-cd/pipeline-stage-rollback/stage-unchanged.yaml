@@ -3,7 +3,7 @@ title: Nobody has rolled the stage back or deployed to it meanwhile
 parameters:
   pipeline: { type: string, description: Its name }
   stage: { type: string, description: Name of the stage }
-  named: { type: bool, description: A person has named the execution to go back to }
+  named: { type: bool, description: The requester has specified the execution to go back to }
   execution: { type: string, default: "", description: The one that must still be its latest; empty for any }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:

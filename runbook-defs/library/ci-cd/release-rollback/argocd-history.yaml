@@ -1,5 +1,5 @@
 block: argocd-history
-title: What Argo CD deployed last, and what before
+title: Read the current and previous releases of an Argo CD Application
 parameters:
   namespace: { type: name, description: Namespace of the Application }
   application: { type: name, description: Name of the Application }
@@ -21,7 +21,7 @@ steps:
 outputs:
   present: int(vars.last.id)
   at: timestamp(string(vars.last.at))
-  # -1 where a person has to choose: a failed sync is not in the history, and the entry before a rollback is the bad one.
+  # -1 where a responder has to choose: a failed sync is not in the history, and the entry before a rollback is the bad one.
   previous: >-
     steps.application.phase != "Succeeded"
     || steps.application.history.exists(h, h.what == vars.last.what && int(h.id) < vars.other) ? -1 : vars.other

@@ -1,6 +1,6 @@
 block: argocd-roll-back
 title: Roll an Application of Argo CD back
-summary: Asks once, pauses auto-sync and brings an earlier entry of the history back. Nothing is pruned.
+summary: After one approval, pauses auto-sync and restores an earlier history entry. Nothing is pruned.
 parameters:
   namespace: { type: name, description: Namespace of the Application }
   application: { type: name, description: Name of the Application }

@@ -37,7 +37,7 @@ cases:
           release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       prometheus.query: [{ found: true, value: 14 }, { found: true, value: 0.2 }]
-    people:
+    responders:
       - { at: argo/both, by: hanako, approve: true }
     expect:
       outcome: done
@@ -52,7 +52,7 @@ cases:
           release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: argo/both, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, undone: [argo/back, argo/pause], inputs: { argo/back/undo/forward: { id: 2 } } }
@@ -63,7 +63,7 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -79,7 +79,7 @@ cases:
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
       seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
@@ -95,7 +95,7 @@ cases:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -117,7 +117,7 @@ cases:
           { id: 2, revision: a, deployedAt: "2026-01-05T08:42:00Z" }] } }
     expect: { outcome: refused, message: "It is not clear", ran: [] }
 
-  - name: a sync made while people think is not overwritten
+  - name: a sync made before approval is not overwritten
     answers:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
@@ -134,15 +134,15 @@ cases:
           { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
           { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" },
           { id: 3, revision: c, deployedAt: "2026-01-05T08:43:00Z" }] } }
-    people:
+    responders:
       - { at: argo/both, by: hanako, approve: true }
       - { at: argo/both, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
-  - name: a fix deployed while people think is not overwritten
+  - name: a fix deployed before approval is not overwritten
     answers:
       workload-may-roll/current: { rolls: true, release: { revision: 42 } }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: back, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
@@ -163,10 +163,10 @@ cases:
       ecr: { error: not-found }
     expect: { outcome: refused, message: "no longer in ECR", ran: [] }
 
-  - name: somebody rolls back while people think
+  - name: someone rolls back before approval
     answers:
       release-still-out/latest: [{ release: { previous: 40 } }, { release: { previous: 0 } }]
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
     expect: { outcome: no-action, message: "rolled back already", ran: [] }
 
@@ -175,7 +175,7 @@ cases:
       app: { done: true }
     expect: { outcome: no-action, message: "after all", ran: [] }
 
-  - name: a release by Flux is left to a person
+  - name: a release by Flux is handed over
     answers:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: flux, name: shop },
@@ -190,17 +190,17 @@ cases:
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
     expect: { outcome: handed-over, message: "too long ago", ran: [] }
 
-  - name: a burn rate that Prometheus does not have is left to a person
+  - name: a burn rate that Prometheus does not have is handed over
     params: { burnRate: "slo:burn_rate" }
     answers: { prometheus.query: { found: false } }
-    people: [{ at: back, by: hanako, approve: true }]
+    responders: [{ at: back, by: hanako, approve: true }]
     expect: { outcome: handed-over, message: NOT checked, ran: [back/deployment], undone: [] }
 
   - name: an alert of Argo CD names the Application
     alert: { name: ArgoCdAppUnhealthy, labels: { cluster: prod-a, name: web } }
     expect: { starts: { start: propose, params: { workload: Application/web } } }
 
-  - name: a sync that is under way is not disturbed
+  - name: a sync that is in progress is not disturbed
     answers:
       app: { workload: Deployment/api, managedBy: { tool: argocd, name: shop } }
       application: { status: { operationState: { phase: Running }, history: [{ id: 0, deployedAt: "2026-01-05T08:40:00Z" }] } }
@@ -214,5 +214,5 @@ cases:
     params: { namespace: "", workload: Application/web }
     answers:
       app: { namespace: blog, workload: Deployment/web, release: { revision: 41, previous: 40, at: now-20m } }
-    people: [{ at: back, by: hanako, approve: true }]
+    responders: [{ at: back, by: hanako, approve: true }]
     expect: { outcome: done, inputs: { back/deployment: { namespace: blog, name: web } } }

@@ -1,12 +1,12 @@
 runbook: release-rollback
-title: Roll a bad release back
+title: Roll back a bad release
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  Brings back the release before, once a person agrees. Under Argo CD the whole Application goes back,
-  and its auto-sync stays paused. Otherwise only the pod template goes back, not ConfigMaps or Helm's
-  record. It refuses if the old image is gone from ECR, or if the templates differ in the annotation
-  tasuki.dev/schema-version. A person reverts in Git and under Flux. See also argo-rollout-abort and pipeline-stage-rollback.
+  After approval, restores the previous release. Under Argo CD the whole Application is rolled back, and its auto-sync stays
+  paused. Otherwise only the pod template is rolled back, not ConfigMaps or Helm's record. It refuses if the old image is
+  gone from ECR, or if the templates differ in the annotation tasuki.dev/schema-version. You must revert the release in Git
+  yourself; under Flux that is the only way. See also argo-rollout-abort and pipeline-stage-rollback.
 symptoms: [errors since the last deployment, rollout is stuck, bad release, Argo CD application is degraded]
 target: cluster
 max-duration: 45m
@@ -23,8 +23,8 @@ parameters:
   toRevision: { type: int, default: 0, min: 0, max: 1000000, description: The revision to go back to; 0 for the release before }
   argoId: { type: int, optional: true, min: 0, max: 1000000, description: Under Argo CD the id in its history to go back to }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
-  recent: { type: duration, default: 2h, min: 1m, max: 30d, description: A release within this time is suspected }
-  onlyIfStuck: { type: bool, default: false, description: There is nothing to do once it has rolled out }
+  recent: { type: duration, default: 2h, min: 1m, max: 30d, description: A release within this time is suspected as the cause }
+  onlyIfStuck: { type: bool, default: false, description: Do nothing if the rollout has completed }
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   burnRate: { type: text, default: "", description: PromQL that must stay under 1 afterwards }
   steady: { type: duration, default: 15m, min: 5s, max: 1h, description: How long it must stay healthy }
@@ -88,13 +88,13 @@ decide:
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
     message: >-
-      It is not clear what ${vars.name} should go back to: that revision is not kept, or the last change was
-      a rollback or a failed sync. Name it with argoId under Argo CD, and with toRevision otherwise.
+      It is not clear which revision to roll ${vars.name} back to: that revision is not kept, or the last change was a
+      rollback or a failed sync. Specify it with argoId under Argo CD, and with toRevision otherwise.
   - id: old
     when: "!vars.named && vars.at + params.recent < now"
     finish:
       outcome: handed-over
-      message: The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it. Look at its pods.
+      message: The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it. Check its pods.
       next: pod-crashloop-recover
       with: { namespace: "${vars.space}", workload: "${vars.name}" }
   - id: checks
@@ -105,9 +105,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${counted(steps.app.desired, "pod")} are available, and
-        ${steps.app.failing == 0 ? "none fails" : string(steps.app.failing) + " fail (" + steps.app.fault.status + ")"}. It would roll back to ${vars.to}.
-        Look at whether it migrated data, and at what changed: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}
+        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${counted(steps.app.desired, "pod")} are
+        available, and ${steps.app.failing == 0 ? "none fails" : string(steps.app.failing) + " fail (" + steps.app.fault.status + ")"}. It
+        would roll back to ${vars.to}. Check whether it migrated data, and what changed: ${listed(vars.release.differences.join("; "),
+        "nothing in the pod template")}
 
 act:
   - lock: workload/${vars.space}/${vars.name}
@@ -119,7 +120,7 @@ act:
         steps:
           - id: argo
             when: vars.byArgo
-            run: argocd-roll-back         # asks, pauses auto-sync, rolls back
+            run: argocd-roll-back         # needs approval, pauses auto-sync, rolls back
             with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}" }
           - id: back
             title: Roll the workload back

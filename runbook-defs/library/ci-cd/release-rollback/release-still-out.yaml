@@ -1,10 +1,10 @@
 guard: release-still-out
-title: The release has not been taken back, and has not recovered
+title: The release has not been rolled back, and has not recovered
 parameters:
   namespace: { type: string, description: Its namespace; may be empty for an Application }
   workload: { type: string, description: Its kind and name }
   toRevision: { type: int, description: The revision to go back to; 0 for the release before }
-  onlyIfStuck: { type: bool, description: There is nothing to do once it has rolled out }
+  onlyIfStuck: { type: bool, description: Do nothing if the rollout has completed }
 steps:
   - id: latest
     action: kubernetes.workload

@@ -18,18 +18,18 @@ given:
     before: {}
     passed: {}
     serves: { ready: true, readyReplicas: 2 }
-  people: [{ at: mend, by: hanako, approve: true }, { at: mend, by: taro, approve: true }]
+  responders: [{ at: mend, by: hanako, approve: true }, { at: mend, by: taro, approve: true }]
 cases:
   - name: diagnose finds the webhook by the events
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "check.example.com refuses requests: no endpoints. It would restart its Deployment (hook;" }
   - name: without bypass no webhook is changed
-    people: [{ at: restartOnly, by: hanako, approve: true }]
+    responders: [{ at: restartOnly, by: hanako, approve: true }]
     expect: { outcome: done, ran: [restartOnly], finally: [] }
   - name: a bypass ends by itself
     params: { bypass: true }
-    more-people: [{ at: work, silent: true }]
+    more-responders: [{ at: work, silent: true }]
     expect:
       outcome: done
       ran: [openValidating, openMutating, restart]
@@ -41,21 +41,21 @@ cases:
     expect: { outcome: failed, finally: [closeValidating, closeMutating] }
   - name: an abort closes the bypass
     params: { bypass: true, restart: false }
-    more-people: [{ at: work, by: taro, choose: abort, reason: too risky }]
+    more-responders: [{ at: work, by: taro, choose: abort, reason: too risky }]
     expect: { outcome: aborted, finally: [closeValidating, closeMutating] }
   - name: a webhook behind a URL has nothing to restart
     answers: { validating: {} }
-    people: []
-    expect: { outcome: refused, ran: [], message: Give "bypass" }
+    responders: []
+    expect: { outcome: refused, ran: [], message: Specify "bypass" }
   - name: without a complaint nothing is done
     answers: { events: {} }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: the webhook recovers while people think
+  - name: the webhook recovers before approval
     params: { bypass: true }
     answers:
       webhook-blocks/hook/events: [{ events: [{ message: 'failed calling webhook "check.example.com": EOF' }] }, {}]
-    expect: { outcome: no-action, ran: [], message: blocks nothing any more }
+    expect: { outcome: no-action, ran: [], message: no longer blocks requests }
   - name: errors of the API propose it
     alert: { name: KubeAPIErrorBudgetBurn, labels: { cluster: prod-a } }
     expect: { starts: { target: prod-a, start: propose } }

@@ -1,12 +1,12 @@
 runbook: admission-webhook-bypass
-title: Get past an admission webhook that blocks the cluster
+title: Restart or bypass an admission webhook that blocks the cluster
 category: cluster
 owner: "@platform-sre"
 summary: >-
-  If people agree, restarts the Deployment behind a webhook that fails. With "bypass" it first sets the webhook's
-  failurePolicy to Ignore, and sets Fail again when people are done, time is over or anything goes wrong. It deletes no
-  configuration. The cluster needs "may-change: [webhooks]" for a bypass, and "kube-system" for a Deployment there.
-  A webhook's certificate, and a review of what was let through, are left to a person.
+  After approval, restarts the Deployment behind a failing webhook. With "bypass" it first sets the webhook's
+  failurePolicy to Ignore, and restores Fail when a responder ends the bypass, the time is up, or a step fails. It
+  deletes no configuration. The cluster needs "may-change: [webhooks]" for a bypass, and "kube-system" for a Deployment
+  in that namespace. You must fix the webhook's certificate and review what was admitted yourself.
 symptoms:
   - failed calling webhook
   - no pod can be created
@@ -19,7 +19,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   webhook: { type: string, default: "", max: 253, description: Its name in the error; empty to take it from the events }
   bypass: { type: bool, default: false, description: Let requests pass unchecked while the webhook fails }
-  period: { type: duration, default: 30m, min: 5s, max: 1h, description: How long a bypass lasts at most }
+  period: { type: duration, default: 30m, min: 5s, max: 1h, description: The maximum duration of a bypass }
   restart: { type: bool, default: true, description: Restart the Deployment behind it }
 triggers:
   - { source: alertmanager, when: alert.name == "KubeAPIErrorBudgetBurn", target: "${alert.labels.cluster}", start: propose }
@@ -33,25 +33,25 @@ decide:
     when: "!vars.hook.blocks"
     finish:
       outcome: no-action
-      message: No webhook with the policy Fail is seen to fail. If an error names one, give that name as "webhook".
+      message: No webhook with the policy Fail appears to be failing. If an error names one, give that name as "webhook".
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}. It would restart its
-        Deployment (${listed(vars.hook.deployment, "none was found")}; ${counted(vars.hook.ready, "Ready pod")}). Without one, or if it blocks its
-        own pods, give "bypass". Look at what it enforces, and for an x509 error at its certificate and caBundle.
+        The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}. It would restart its Deployment
+        (${listed(vars.hook.deployment, "none was found")}; ${counted(vars.hook.ready, "Ready pod")}). Without one, or if it blocks its own
+        pods, specify "bypass". Check what it enforces, and for an x509 error, its certificate and caBundle.
   - id: something
     assert: vars.restart || params.bypass
-    message: No Deployment of ${vars.hook.name} is to be restarted. Give "bypass", or mend what serves it.
+    message: No Deployment of ${vars.hook.name} is to be restarted. Specify "bypass", or fix what serves it.
 
 protect:
   - id: before
     action: kubernetes.events
     with: { warnings: true, since: 20m }
     keep: { count: result.count }
-    evidence: What was refused before any change
+    evidence: The requests that were refused before any change
 
 act:
   - id: restartOnly
@@ -60,7 +60,7 @@ act:
     gate: ${vars.hook.name} refuses requests. Restart ${vars.hook.namespace}/${vars.hook.deployment}?
     action: kubernetes.rollout
     with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
   - id: mend
     when: params.bypass
     gate: Let requests pass unchecked for up to ${params.period}? Policies or sidecars of ${vars.hook.name} do not apply then.
@@ -72,23 +72,23 @@ act:
         action: kubernetes.apply
         with: { kind: ValidatingWebhookConfiguration, name: "${vars.hook.validating}", force: true,
                 manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Ignore }] } }
-        undo: { none: The policy Fail is set again at the end in any case. }
+        undo: { none: The policy Fail is always set again at the end. }
       - id: openMutating
         title: Ignore failures of the mutating webhook
         when: vars.hook.mutating != ""
         action: kubernetes.apply
         with: { kind: MutatingWebhookConfiguration, name: "${vars.hook.mutating}", force: true,
                 manifest: { webhooks: [{ name: "${vars.hook.name}", failurePolicy: Ignore }] } }
-        undo: { none: The policy Fail is set again at the end in any case. }
+        undo: { none: The policy Fail is always set again at the end. }
       - id: restart
         title: Restart the Deployment behind the webhook
         when: vars.restart
         action: kubernetes.rollout
         with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
-        undo: { none: A restart cannot be taken back. }
+        undo: { none: A restart cannot be undone. }
       - id: work
         ask:
-          text: ${vars.hook.name} is bypassed for ${params.period}. Answer when it works again, to end that early.
+          text: ${vars.hook.name} is bypassed for ${params.period}. Answer when it works again, to end the bypass early.
           who: ["@owner"]
           within: ${params.period}
         on-timeout: continue
@@ -125,4 +125,4 @@ verify:
   - id: mended
     finish:
       outcome: done
-      message: ${vars.hook.name} is enforced. Try what it had refused. After a bypass, review what was made since ${run.started}.
+      message: ${vars.hook.name} is enforced. Try what it had refused. After a bypass, review what was created since ${run.started}.

@@ -1,7 +1,7 @@
 block: webhook-state
 title: Find an admission webhook that fails, and what serves it
 parameters:
-  webhook: { type: string, description: Its name; empty for the one that events complained of last }
+  webhook: { type: string, description: Its name; empty for the one in the latest error event }
 steps:
   - id: events
     action: kubernetes.events
@@ -28,7 +28,7 @@ steps:
         .map(w, [string(c.metadata.name), string(w.clientConfig.?service.?namespace.orValue("")),
         string(w.clientConfig.?service.?name.orValue(""))])))
   - set: { hook: '(steps.validating.found + steps.mutating.found + [["", "", ""]])[0]' }
-  - when: vars.hook[2] != ""              # else it is called by a URL
+  - when: vars.hook[2] != ""              # otherwise it is called by a URL
     steps:
       - id: service
         action: kubernetes.list

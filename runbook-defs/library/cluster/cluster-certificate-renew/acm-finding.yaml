@@ -1,5 +1,5 @@
 block: acm-finding
-title: Say why ACM has not renewed a certificate, and end the run
+title: Report why ACM has not renewed a certificate, and end the run
 parameters:
   arn: { type: string, description: Of the certificate }
 steps:
@@ -16,7 +16,7 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        The certificate of ${vars.it.domainName} (${vars.it.type}) ends at ${vars.it.notAfter}; resources that use it:
+        The certificate of ${vars.it.domainName} (${vars.it.type}) expires at ${vars.it.notAfter}; resources that use it:
         ${size(vars.it.inUseBy)}. Renewal: ${listed(vars.it.renewalSummary.renewalStatus, "not begun")}. If it is IMPORTED, import a new one
-        into the same ARN. Else see that CAA records allow Amazon, and that these CNAME records exist:
-        ${listed(vars.records, "none is known to lack")}.
+        into the same ARN. Otherwise make sure that CAA records allow Amazon, and that these CNAME records exist: ${listed(vars.records,
+        "none is known to lack")}.

@@ -7,7 +7,7 @@ symptoms.3: kubectl logs が TLS エラーになる
 parameters.certificate: cert-manager は NAMESPACE/NAME、kubelet は Node/NAME、ACM は ARN
 parameters.host: cert-manager の新しい証明書を 443 番ポートで返すべきホスト
 well.message: ${params.certificate} は更新時期ではなく、承認待ちの要求もありません（期限 ${listed(steps.it.ends, "不明")}）。クライアントに古い証明書が見える場合は提供元を再起動してください。
-onEc2.message: ${vars.place[1]} は EC2 インスタンスではないため、${steps.it.request} の名前は人が確認する必要があります。
+onEc2.message: ${vars.place[1]} は EC2 インスタンスではないため、${steps.it.request} の名前は手動で確認する必要があります。
 underWay.message: cert-manager は ${params.certificate} を発行中です（期限 ${listed(steps.it.ends, "不明")}、${steps.it.says}）。再要求しても解決しません。cmctl status certificate -n ${vars.place.join(" ")} で Challenge と Issuer を確認してください。
 before.evidence: 証明書またはノードのイベント
 renew.title: cert-manager に証明書を発行させる

@@ -25,29 +25,29 @@ cases:
     expect: { outcome: done, ran: [], message: the order failed }
   - name: a certificate is renewed, and seen on the wire
     params: { certificate: shop/tls, host: shop.example.com }
-    people: [{ at: renew, by: hanako, approve: true }]
+    responders: [{ at: renew, by: hanako, approve: true }]
     expect: { outcome: done, ran: [renew], states: { served: done } }
   - name: only the node's newest request is approved, with the names that EC2 knows
     params: { certificate: Node/n1 }
-    people: [{ at: approve, by: hanako, approve: true }, { at: approve, by: taro, approve: true }]
+    responders: [{ at: approve, by: hanako, approve: true }, { at: approve, by: taro, approve: true }]
     expect: { outcome: done, ran: [approve], inputs: { approve: { request: csr-a, names: ["system:node:n1", n1, 10.0.1.17] } } }
   - name: an abort leaves the new certificate
     params: { certificate: shop/tls, host: shop.example.com }
     answers: { served: { error: denied } }
-    people: [{ at: renew, by: hanako, approve: true }, { at: served, by: taro, choose: abort, reason: not reachable }]
+    responders: [{ at: renew, by: hanako, approve: true }, { at: served, by: taro, choose: abort, reason: not reachable }]
     expect: { outcome: aborted, ran: [renew], undone: [] }
-  - name: an issuance that is under way is not asked for again
+  - name: an issuance that is in progress is not asked for again
     answers: { issued: { status: { conditions: [{ type: Issuing, status: "True" }] } } }
     expect: { outcome: handed-over, ran: [], message: cmctl status certificate -n shop tls }
   - name: a node without a request needs nothing
     params: { certificate: Node/n2 }
     expect: { outcome: no-action, ran: [] }
-  - name: it is renewed while people think
+  - name: it is renewed before approval
     answers:
       certificate-due/latest/issued:
         - { status: {} }
         - { status: { renewalTime: "2026-03-05T00:00:00Z", conditions: [{ type: Ready, status: "True" }] } }
-    people: [{ at: renew, by: hanako, approve: true }]
+    responders: [{ at: renew, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: renewed meanwhile }
   - name: for ACM it names the record that is missing
     params: { certificate: "arn:aws:acm:us-east-1:111122223333:certificate/0a1b-2c" }

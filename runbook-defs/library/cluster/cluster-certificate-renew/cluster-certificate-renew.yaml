@@ -1,12 +1,12 @@
 runbook: cluster-certificate-renew
-title: Renew a certificate that ends or has ended
+title: Renew an expiring or expired certificate
 category: cluster
 owner: "@platform-sre"
 summary: >-
-  If people agree, has cert-manager issue a certificate anew, or approves a kubelet's request for its serving certificate
-  if that names only what EC2 knows of the node. Neither can be taken back. For ACM it says what renewal lacks, and
-  changes nothing. Restarting what does not load a new certificate is left to a person. The certificates of the
-  API server and etcd of EKS are AWS's: use eks-api-unreachable.
+  After approval, has cert-manager reissue a certificate, or approves a kubelet's serving certificate request if it
+  contains only the names that EC2 has for the node. Neither can be undone. For ACM it reports what the renewal needs,
+  and changes nothing. You must restart anything that does not reload its certificate. AWS manages the certificates of
+  the EKS API server and etcd: use eks-api-unreachable.
 symptoms: [x509 certificate has expired, certificate expires soon, kubectl logs fails with a TLS error]
 target: cluster
 lock: certificate/${params.certificate}
@@ -43,14 +43,14 @@ preflight:
     finish:
       outcome: no-action
       message: >-
-        ${params.certificate} is not due, and no request waits (end: ${listed(steps.it.ends, "unknown")}). If clients see an old
-        certificate, restart what serves it.
+        ${params.certificate} is not due, and no request waits (expiry: ${listed(steps.it.ends, "unknown")}). If clients see an
+        old certificate, restart what serves it.
   - when: vars.kubelet
     steps:
       - { id: node, action: kubernetes.get, with: { kind: Node, name: "${vars.place[1]}" } }
       - id: onEc2
         assert: steps.node.instanceId != ""
-        message: ${vars.place[1]} is no EC2 instance, so a person has to check the names in ${steps.it.request}.
+        message: ${vars.place[1]} is not an EC2 instance, so check the names in ${steps.it.request} manually.
       - id: instance                      # not the node's own addresses: its kubelet writes those
         action: aws.call
         with: { service: ec2, operation: DescribeInstances, params: { instanceIds: ["${steps.node.instanceId}"] } }
@@ -66,15 +66,15 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        cert-manager is issuing ${params.certificate} already (end: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}. Asking again
-        would not help. Look at its Challenges and its issuer: cmctl status certificate -n ${vars.place.join(" ")}
+        cert-manager is issuing ${params.certificate} already (expiry: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}. Asking
+        again would not help. Check its Challenges and its issuer: cmctl status certificate -n ${vars.place.join(" ")}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.certificate} is overdue (end: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}${steps.it.request}. It would have
-        cert-manager renew it, or for a node approve that request. Look at why that did not happen by itself.
+        ${params.certificate} is overdue (expiry: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}${steps.it.request}. It would
+        have cert-manager renew it, or for a node approve that request. Check why that did not happen by itself.
 
 protect:
   - id: before
@@ -87,7 +87,7 @@ act:
   - id: renew
     title: Have cert-manager issue the certificate
     when: "!vars.kubelet"
-    gate: Issue ${params.certificate} anew? It counts against the rate limits of its issuer.
+    gate: Reissue ${params.certificate}? It counts against the rate limits of its issuer.
     action: certmanager.renew
     with: { namespace: "${vars.place[0]}", certificate: "${vars.place[1]}" }
   - id: approve

@@ -1,7 +1,7 @@
 block: eks-api-state
-title: What keeps people from the API of an EKS cluster
+title: Find out why the API of an EKS cluster is unreachable
 parameters:
-  networks: { type: list, of: cidr, description: Those that must reach the public endpoint }
+  networks: { type: list, of: cidr, description: The networks that must reach the public endpoint }
 steps:
   - { id: readyz, action: kubernetes.health, timeout: 1m, on-failure: continue }
   - id: cluster

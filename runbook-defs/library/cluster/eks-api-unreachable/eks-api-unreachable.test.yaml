@@ -33,14 +33,14 @@ cases:
     mode: diagnose
     answers: { api/readyz: { ok: true }, api/key: { keyMetadata: { keyState: Disabled } } }
     expect: { outcome: done, ran: [], message: the-key is disabled }
-  - name: an API that is well is left alone
+  - name: an API that is healthy is left alone
     answers: { api/readyz: { ok: true } }
     expect: { outcome: no-action, ran: [] }
   - name: a key is saved from deletion and enabled
     answers:
       api/key: { keyMetadata: { keyState: PendingDeletion } }
       enabled: { keyMetadata: { keyState: Enabled } }
-    people: [ { at: key, by: hanako, approve: true }, { at: key, by: taro, approve: true } ]
+    responders: [ { at: key, by: hanako, approve: true }, { at: key, by: taro, approve: true } ]
     expect: { outcome: done, ran: [key/rescue, key/enable] }
   - name: a network is added, and an undo leaves those from before
     params: { networks: [198.51.100.0/24] }
@@ -48,7 +48,7 @@ cases:
       ready: { error: denied }
       present:
         { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24, 192.0.2.0/24] } } }
-    people:
+    responders:
       - { at: endpoint/admit, by: hanako, approve: true }
       - { at: endpoint/admit, by: taro, approve: true }
       - { at: ready, by: taro, choose: undo, reason: no help }
@@ -63,7 +63,7 @@ cases:
     answers:
       api/cluster: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
       eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPrivateAccess: true, publicAccessCidrs: [0.0.0.0/0] } } }
-    people: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
+    responders: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
     expect:
       outcome: done
       inputs:
@@ -73,7 +73,7 @@ cases:
     expect: { outcome: refused, ran: [] }
   - name: access ends by itself, also after the approval has expired
     params: { rescueRole: "arn:aws:iam::111122223333:role/rescue", rescueFor: 5h }
-    people:
+    responders:
       - { at: access/lend, by: hanako, approve: true }
       - { at: access/lend, by: taro, approve: true }
       - { at: access/work, silent: true }
@@ -81,7 +81,7 @@ cases:
   - name: access that is half given is removed at once
     params: { rescueRole: "arn:aws:iam::111122223333:role/rescue" }
     answers: { grant: { error: denied } }
-    people: [ { at: access/lend, by: hanako, approve: true }, { at: access/lend, by: taro, approve: true } ]
+    responders: [ { at: access/lend, by: hanako, approve: true }, { at: access/lend, by: taro, approve: true } ]
     expect: { outcome: failed, finally: [access/revoke] }
   - name: an access entry from before is never touched
     params: { rescueRole: "arn:aws:iam::111122223333:role/rescue" }
@@ -90,7 +90,7 @@ cases:
   - name: any other cause goes to AWS Support
     answers: { support: { caseId: case-1 } }
     expect: { outcome: handed-over, ran: [support], message: case-1 }
-  - name: the API comes back while people think
+  - name: the API comes back before approval
     params: { networks: [198.51.100.0/24] }
     answers:
       api/readyz: { ok: true }
@@ -98,27 +98,27 @@ cases:
       eks-api-troubled/api/cluster:
         - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [192.0.2.0/24] } } }
         - { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [198.51.100.0/24] } } }
-    people: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
-    expect: { outcome: no-action, message: well again, ran: [] }
-  - name: a network that somebody removed meanwhile is not admitted again
+    responders: [ { at: endpoint/admit, by: hanako, approve: true }, { at: endpoint/admit, by: taro, approve: true } ]
+    expect: { outcome: no-action, message: healthy again, ran: [] }
+  - name: a network that someone removed meanwhile is not admitted again
     params: { networks: [198.51.100.0/24] }
     answers: { eks-endpoint-unchanged/endpoint: { cluster: { resourcesVpcConfig: { endpointPublicAccess: false } } } }
-    people:
+    responders:
       - { at: endpoint/admit, by: hanako, approve: true }
       - { at: endpoint/admit, by: taro, approve: true }
       - { at: endpoint/admit, by: taro, choose: abort, after: 1m, reason: it was changed }
     expect: { outcome: aborted, ran: [] }
-  - name: an undo does not overwrite the networks of somebody else
+  - name: an undo does not overwrite the networks of someone else
     params: { networks: [198.51.100.0/24] }
     answers:
       ready: { error: denied }
       present: { cluster: { resourcesVpcConfig: { endpointPublicAccess: true, publicAccessCidrs: [203.0.113.0/24] } } }
-    people:
+    responders:
       - { at: endpoint/admit, by: hanako, approve: true }
       - { at: endpoint/admit, by: taro, approve: true }
       - { at: ready, by: taro, choose: undo, reason: no help }
       - { at: endpoint/admit/undo/untouched, by: taro, choose: abort, leave: true, reason: it was changed }
-    expect: { ran: [endpoint/admit], undone: [], debts: [endpoint/admit] }
+    expect: { ran: [endpoint/admit], undone: [], failed-rollbacks: [endpoint/admit] }
   - name: diagnose names the networks that it would admit
     mode: diagnose
     params: { networks: [192.0.2.0/24, 198.51.100.0/24] }
@@ -143,7 +143,7 @@ cases:
   - name: traffic leaves a zone while the API answers, and an undo brings it back
     params: { awayFrom: apne1-az1, shiftHours: 3 }
     answers: { api/readyz: { ok: true }, eks-api-troubled/api/readyz: { ok: true }, ready: { error: denied } }
-    people: [ { at: zone/shift, by: hanako, approve: true }, { at: zone/shift, by: taro, approve: true },
+    responders: [ { at: zone/shift, by: hanako, approve: true }, { at: zone/shift, by: taro, approve: true },
               { at: ready, by: taro, choose: undo, reason: no help } ]
     expect:
       undone: [zone/shift]

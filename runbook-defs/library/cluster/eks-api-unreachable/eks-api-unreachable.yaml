@@ -1,20 +1,20 @@
 runbook: eks-api-unreachable
-title: Get the API of an EKS cluster back
+title: Restore access to the API of an EKS cluster
 category: cluster
 owner: "@platform-sre"
 summary: >-
-  Makes changes only through AWS. If people agree, it enables the cluster's KMS key or admits the networks that you name,
-  both for good, makes a role administrator for an hour, or moves the workloads' traffic out of a zone that you name.
-  For any other cause it opens a case with AWS Support, without asking. Overload and deleted subnets are left to a person.
-  See also admission-webhook-bypass, network-path-restore and multi-cluster-traffic-failover.
+  Makes changes only through AWS. After approval, it enables the cluster's KMS key or allows the networks that you specify
+  (both permanently), makes a role administrator for an hour, or shifts workload traffic away from a zone that you
+  specify. For any other cause it opens an AWS Support case, without approval. Overload and deleted subnets need manual
+  work. See also admission-webhook-bypass, network-path-restore and multi-cluster-traffic-failover.
 symptoms: [kubectl times out, API server is down, locked out of the cluster]
 target: cluster
-max-duration: 4h                          # waits, holds and waiting for people do not count
+max-duration: 4h                          # waits, holds and waiting for responders do not count
 lock: control-plane
 premise:                                  # checked again after approval; if false, the run ends
   - eks-api-troubled: { networks: "${params.networks}", accessLost: "${params.rescueRole.hasValue() || params.awayFrom.hasValue()}" }
 parameters:
-  networks: { type: list, of: cidr, default: [], max: 20, description: Those that must reach the public endpoint }
+  networks: { type: list, of: cidr, default: [], max: 20, description: The networks that must reach the public endpoint }
   rescueRole: { type: arn, optional: true, description: A role to make administrator if nobody can sign in }
   rescueFor: { type: duration, default: 1h, min: 5s, max: 12h, description: How long that role keeps its access }
   awayFrom: { type: string, optional: true, pattern: "[-a-z0-9]+-az[0-9]+", description: "The id of an impaired zone, such as apne1-az1" }
@@ -38,7 +38,7 @@ triggers:
 
 preflight:
   - assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - assert: 'params.networks.all(n, int(n.split("/")[1]) >= (n.contains(":") ? 48 : 16))'
     message: A network may be /16 at the widest, or /48 in IPv6.
   - { id: around, run: preflight }
@@ -47,24 +47,24 @@ preflight:
 
 decide:
   - set: { access: size(steps.api.lockedOut) > 0 || params.rescueRole.hasValue() }
-  - set: { mendable: steps.api.keyOff || vars.access || params.awayFrom.hasValue() }
-  - when: steps.api.well && !vars.mendable
+  - set: { fixable: steps.api.keyOff || vars.access || params.awayFrom.hasValue() }
+  - when: steps.api.well && !vars.fixable
     finish:
       outcome: no-action
       message: >-
         The API answers Tasuki, and EKS reports no issue. It admits ${listed(steps.api.admitted, "no public network")}.
-        If people are locked out, give "networks" or "rescueRole". Else look at webhooks, APIServices and busy clients,
-        and after KubeletDown at whether Prometheus reaches the nodes.
+        If users are locked out, specify "networks" or "rescueRole". Otherwise check webhooks, APIServices and busy
+        clients, and after KubeletDown, whether Prometheus reaches the nodes.
   - id: findingKey
     when: run.mode == "diagnose" && steps.api.keyOff
     finish:
       outcome: done
       message: >-
-        The key ${steps.api.key} is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for deletion"},
-        so no API server can start. At present the API ${steps.api.inWords.en}.
-        It would enable the key. Look at who changed it, and why. Last change: ${steps.changes.inWords.en}.
-  - assert: vars.mendable || steps.api.readyz != "denied"
-    message: The API refuses Tasuki's identity. Give "rescueRole", and mend the access entries or aws-auth with it.
+        The key ${steps.api.key} is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for deletion"}, so no
+        API server can start. At present the API ${steps.api.inWords.en}. It would enable the key. Check who changed it,
+        and why. Last change: ${steps.changes.inWords.en}.
+  - assert: vars.fixable || steps.api.readyz != "denied"
+    message: The API refuses Tasuki's identity. Specify "rescueRole", and fix the access entries or aws-auth with it.
   - id: findingAccess
     when: run.mode == "diagnose" && vars.access
     finish:
@@ -72,17 +72,17 @@ decide:
       message: >-
         The API ${steps.api.inWords.en}, and admits ${listed(steps.api.admitted, "no public network")}. It would
         ${size(steps.api.lockedOut) > 0 ? "add the networks " + steps.api.lockedOut.join(", ") : "add no network"}${
-        params.rescueRole.optMap(role, ", and lend access to " + role).orValue("")}.
-        Look at whether people were locked out on purpose. Last change: ${steps.changes.inWords.en}.
+        params.rescueRole.optMap(role, ", and lend access to " + role).orValue("")}. Check whether users were locked out
+        on purpose. Last change: ${steps.changes.inWords.en}.
   - id: finding
-    when: run.mode == "diagnose" && !vars.mendable
+    when: run.mode == "diagnose" && !vars.fixable
     finish:
       outcome: done
       message: >-
         The API of ${target.eks} ${steps.api.inWords.en}; EKS calls the cluster ${steps.api.status.lowerAscii()}. Issues that AWS reports:
-        ${listed(steps.api.issues + steps.around.awsIssues, "none")}. It would open a support case. Look at the admitted
-        networks (${listed(steps.api.admitted, "none is public")}; add yours with "networks"), at the security group
-        ${steps.api.vpc.clusterSecurityGroupId} (network-path-restore), and at the last change: ${steps.changes.inWords.en}.
+        ${listed(steps.api.issues + steps.around.awsIssues, "none")}. It would open a support case. Check the admitted networks
+        (${listed(steps.api.admitted, "none is public")}; add yours with "networks"), the security group
+        ${steps.api.vpc.clusterSecurityGroupId} (network-path-restore), and the last change: ${steps.changes.inWords.en}.
 
 protect:
   - id: before
@@ -95,24 +95,24 @@ act:
     title: Enable the cluster's KMS key
     when: steps.api.keyOff
     gate: >-
-      Enable ${steps.api.key} for good? It is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for deletion"}.
-      Last change: ${steps.changes.inWords.en}.
+      Enable ${steps.api.key} permanently? It is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for
+      deletion"}. Last change: ${steps.changes.inWords.en}.
     run: kms-key-enable
     with: { key: "${steps.api.key}", keyState: "${steps.api.keyState}" }
-  - id: endpoint                          # asks first
+  - id: endpoint                          # needs approval
     when: size(steps.api.lockedOut) > 0
     run: eks-endpoint-admit
     with: { added: "${steps.api.lockedOut}", admitted: "${steps.api.admitted}",
             public: "${steps.api.vpc.endpointPublicAccess}", private: "${steps.api.vpc.endpointPrivateAccess}" }
-  - id: zone                              # asks first
+  - id: zone                              # needs approval
     when: params.awayFrom.hasValue()
     run: zonal-shift
     with: { resource: "${steps.api.arn}", zone: "${params.awayFrom.value()}", hours: "${params.shiftHours}" }
-  - id: access                            # asks, and takes the access away again
+  - id: access                            # needs approval, and removes the access again
     when: params.rescueRole.hasValue()
     run: temporary-access
     with: { role: "${params.rescueRole.value()}", period: "${params.rescueFor}" }
-  - when: "!vars.mendable"
+  - when: "!vars.fixable"
     steps:
       - id: support
         title: Open a case with AWS Support
@@ -125,8 +125,9 @@ act:
       - finish:
           outcome: handed-over
           message: >-
-            Tasuki cannot mend this cause. Support case: ${steps.support.caseId.orValue("none was opened, so open one")}. Running pods
-            go on. Look at the cluster's security group and subnets. If users suffer, use multi-cluster-traffic-failover.
+            Tasuki cannot fix this cause. Support case: ${steps.support.caseId.orValue("none was opened, so open one")}. Running pods
+            are not affected. Check the cluster's security group and subnets. If users are affected, use
+            multi-cluster-traffic-failover.
 
 verify:
   - { id: ready, action: kubernetes.health, until: result.ok, every: 10s, stable: "${params.steady}", within: 30m }

@@ -1,6 +1,6 @@
 block: eks-endpoint-admit
-title: Ask, and admit more networks to the public endpoint of the cluster
-summary: An undo admits only those from before, unless somebody else has changed the endpoint meanwhile.
+title: Allow more networks on the cluster's public endpoint after approval
+summary: An undo restores the previous list, unless someone else has changed the endpoint since.
 parameters:
   added: { type: list, of: string, description: The networks to admit }
   admitted: { type: list, of: string, max: 200, description: The public networks that the run found }
@@ -8,8 +8,8 @@ parameters:
   private: { type: bool, description: Whether the private endpoint was on }
 steps:
   - id: admit
-    title: Admit the networks beside those that are admitted
-    gate: Open the public endpoint of ${target.name} to ${params.added.join(", ")}? It stays so.
+    title: Add the networks to the allowed list
+    gate: Open the public endpoint of ${target.name} to ${params.added.join(", ")}? It stays open.
     guards:                           # EKS replaces the whole list
       - eks-endpoint-unchanged: { admitted: "${params.admitted}", added: "${params.added}",
                                   private: "${params.private}" }
@@ -33,9 +33,9 @@ steps:
           steps.present.vpc.endpointPublicAccess
           && steps.present.vpc.endpointPrivateAccess == params.private
           && sort(steps.present.vpc.publicAccessCidrs) == sort(distinct(params.admitted + params.added))
-        message: The endpoint is not as this run set it. Remove ${params.added.join(", ")} by hand if admitted.
+        message: The endpoint is not as this run set it. Remove ${params.added.join(", ")} manually if admitted.
       - id: close
-        title: Admit only the networks from before
+        title: Restore the previous list of networks
         action: aws.call
         with:
           service: eks

@@ -14,7 +14,7 @@ steps:
     title: Enable the key
     action: aws.call
     with: { service: kms, operation: EnableKey, params: { keyId: "${params.key}" } }
-    undo: { none: Disabling the key would bring the outage back. }
+    undo: { none: Disabling the key would cause the outage again. }
   - id: enabled
     action: aws.call
     with: { service: kms, operation: DescribeKey, params: { keyId: "${params.key}" } }

@@ -1,5 +1,5 @@
 block: zonal-shift
-title: Ask, and move traffic out of an availability zone for some hours
+title: Shift traffic away from an availability zone for some hours after approval
 summary: >-
   For an EKS cluster or a load balancer on which zonal shift is enabled. EKS cordons the zone's nodes and takes their pods
   out of Services; it evicts nothing, and does not move the control plane. The shift ends by itself, or by an undo.
@@ -21,14 +21,14 @@ steps:
     message: Zonal shift is not enabled on ${params.resource}, or Tasuki may not read it.
   - id: alone
     assert: size(steps.managed.left.orValue([])) == 0
-    message: Traffic is kept out of ${steps.managed.left.orValue([]).join(", ")} already. Only one zone can be left at a time.
+    message: Traffic is kept out of ${steps.managed.left.orValue([]).join(", ")} already. Only one zone can be shifted at a time.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        No zonal shift is active. It would move the traffic of ${params.resource} out of ${params.zone} for ${counted(params.hours, "hour")}.
-        Look at whether the other zones can carry all of it, and at what runs only in that zone.
+        No zonal shift is active. It would move the traffic of ${params.resource} out of ${params.zone} for ${counted(params.hours,
+        "hour")}. Check whether the other zones can carry all of it, and what runs only in that zone.
   - id: shift
     title: Move traffic out of ${params.zone}
     gate: >-

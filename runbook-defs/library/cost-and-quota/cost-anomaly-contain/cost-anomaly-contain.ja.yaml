@@ -20,7 +20,7 @@ parameters.recheck: コストを再確認するまでの時間
 finish-1.message: 該当する未対応の異常はありません。サービス別の日次コストを確認してください。
 assert-1.message: >-
   ${vars.dollars} USD の超過があり、新しいインスタンスに GuardDuty の重大な検出が ${steps.suspects.threats} 件あります。
-  停止すると証拠が失われます。
+  停止すると証跡が失われます。
   隔離したうえで、起動した ID に compromised-identity-contain を実行してください。
 finish-2.message: >-
   ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
@@ -37,7 +37,7 @@ contain.title: インスタンスにタグを付けて停止
 contain.gate: >-
   ${vars.day} 以降の超過 ${vars.dollars} USD のため ${size(vars.ids)} 台を停止しますか？
   EBS は残りますが、メモリ・インスタンスストア・Elastic IP 以外のパブリック IP は失われます。
-  GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "は無効か参照できません。侵害されていた場合、停止すると証拠が失われます"}。
+  GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "は無効か参照できません。侵害されていた場合、停止すると証跡が失われます"}。
   ${vars.names}
 tag.title: インスタンスにこの実行のタグを付与
 stop.title: インスタンスを停止

@@ -33,7 +33,7 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], asked: [], message: "stop i-test p3.8xlarge, and leave 5 other" }
   - name: only the forgotten instance is stopped, in the region of the anomaly
-    people: [ { at: contain, by: hanako, approve: true } ]
+    responders: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [tag, stop],
               inputs: { stop: { region: eu-west-1, params: { instanceIds: [i-test] } } } }
   - name: naming a production instance does not stop it
@@ -67,12 +67,12 @@ cases:
   - name: a group is capped, and an anomaly that goes on is handed over
     params: { only: [], group: web }
     answers: { later/anomalies: { anomalies: [ { anomalyId: gpu, anomalyEndDate: "2026-01-07" } ] } }
-    people: [ { at: cap/lower, by: hanako, approve: true } ]
+    responders: [ { at: cap/lower, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [cap/lower], inputs: { cap/lower: { params: { maxSize: 12 } } } }
   - name: an undo starts the instance, removes the tag and lifts the cap
     params: { group: web }
     answers: { stopped: { error: denied } }
-    people:
+    responders:
       - { at: cap/lower, by: hanako, approve: true }
       - { at: contain, by: hanako, approve: true }
       - { at: stopped, by: taro, choose: undo, reason: it is needed }
@@ -86,22 +86,22 @@ cases:
   - name: planned cost is left alone
     params: { anomaly: planned }
     expect: { outcome: no-action, ran: [] }
-  - name: somebody calls it planned while people think
+  - name: someone calls it planned before approval
     answers:
       cost-unexplained/cost/anomalies:
         - { anomalies: [ { anomalyId: gpu } ] }
         - { anomalies: [ { anomalyId: gpu, feedback: PLANNED_ACTIVITY } ] }
-    people: [ { at: contain, by: hanako, approve: true } ]
+    responders: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: as expected, ran: [] }
-  - name: without GuardDuty a person decides
+  - name: without GuardDuty a responder decides
     answers: { detectors: { error: denied } }
-    people: [ { at: contain, by: hanako, approve: true } ]
+    responders: [ { at: contain, by: hanako, approve: true } ]
     expect: { outcome: done, asked: [contain], ran: [tag, stop] }
   - name: the group of a managed node group is not capped
     params: { group: web }
     answers: { sizes: { autoScalingGroups: [ { tags: [ { key: "eks:nodegroup-name" } ] } ] } }
     expect: { outcome: refused, ran: [], message: "EKS manages it" }
-  - name: more than 20 instances are too many for one question
+  - name: more than 20 instances are too many for one approval request
     answers:
       running:
         reservations:
@@ -142,7 +142,7 @@ cases:
     mode: diagnose
     params: { planned: true }
     expect: { outcome: done, ran: [], message: "812 USD more than expected since 2026-01-04. It would mark" }
-  - name: cost that is meant is marked, and nothing is stopped
+  - name: cost that is expected is marked, and nothing is stopped
     params: { planned: true }
-    people: [ { at: meant/feedback, by: hanako, approve: true } ]
+    responders: [ { at: meant/feedback, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [meant/feedback], inputs: { meant/feedback: { params: { anomalyId: gpu } } } }

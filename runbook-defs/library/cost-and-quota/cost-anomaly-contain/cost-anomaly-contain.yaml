@@ -3,13 +3,13 @@ title: Stop the instances behind a sudden rise in cost
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Says what costs more, and looks in one region for instances of those types that were started since the day before the
-  anomaly. Asking each time, it first caps a group that you name, which terminates what the group has gained since the
-  question, and then tags and stops the instances. Tags, stops and cap stay; three days later it looks again. It spares
-  nodes, members of groups, Spot, old instances that were only started again, and what is tagged as production or
-  tasuki:keep. It refuses to stop more than 20. With "planned" it only tells Cost Explorer that the cost is meant. If
-  GuardDuty has a severe finding on a new instance, it refuses everything. It stops no database: deleting, other
-  services, budgets and commitments are left to a person.
+  Reports which costs have risen, and searches one region for instances of those types that were started since the day
+  before the anomaly. With an approval for each, it first caps a group that you specify, which terminates any instances
+  added since the approval request, and then tags and stops the instances. The tags, stops and cap stay; it checks again
+  after three days. It skips nodes, group members, Spot instances, old instances that were only restarted, and anything
+  tagged as production or tasuki:keep. It refuses to stop more than 20. With "planned" it only tells Cost Explorer that
+  the cost is expected. If GuardDuty has a severe finding on a new instance, it changes nothing. Databases, deletions,
+  other services, budgets and commitments need manual work.
 symptoms: [AWS bill jumps, forgotten test instances, Auto Scaling runs away]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
@@ -19,9 +19,9 @@ parameters:
   payer: { type: account, optional: true, description: The account with the cost monitor if that is another }
   only: { type: list, of: string, optional: true, max: 20, description: Stop only these of the instances found }
   group: { type: string, optional: true, max: 255, description: An Auto Scaling group to cap at its present size }
-  planned: { type: bool, default: false, description: The cost is meant; stop nothing }
-  recheck: { type: duration, default: 3d, min: 5s, max: 7d, description: When to look at the cost again }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
+  planned: { type: bool, default: false, description: The cost is expected; stop nothing }
+  recheck: { type: duration, default: 3d, min: 5s, max: 7d, description: When to check the cost again }
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute; no "start" only diagnoses
   - source: eventbridge
     when: alert.name == "Anomaly Detected" && alert.labels.source == "aws.ce"
     target: ${alert.account}
@@ -34,7 +34,7 @@ preflight:
   - { id: cost, run: cost-anomaly,
       with: { anomaly: "${params.anomaly}", payer: "${params.payer.orValue(target.name)}" } }
   - when: size(steps.cost.found) == 0
-    finish: { outcome: no-action, message: Cost Explorer has no such open anomaly. Look at the daily cost by service. }
+    finish: { outcome: no-action, message: Cost Explorer has no such open anomaly. Check the daily cost by service. }
   - set: { anomaly: "steps.cost.found[0]" }
   - set:
       dollars: int(vars.anomaly.impact.totalImpact)
@@ -49,39 +49,38 @@ preflight:
       since: ${timestamp(vars.day + "T00:00:00Z") - duration("24h")}
       region: ${vars.region}
 
-decide:                                   # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+decide:                                   # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - set: { chosen: "steps.suspects.stoppable.filter(i, i.id in params.only.orValue([i.id]))" }
   - set: { ids: "vars.chosen.map(i, i.id)", names: 'vars.chosen.map(i, i.text).join(", ")' }
   - assert: steps.suspects.threats in ["0", "?"]
     message: >-
       ${vars.dollars} USD too much, and GuardDuty has ${counted(steps.suspects.threats, "severe finding")} on the new instances.
-      Stopping would destroy evidence. Isolate them, and run compromised-identity-contain for who started them.
+      Stopping would destroy evidence. Isolate them, and run compromised-identity-contain for the identity that started them.
   - when: size(vars.ids) == 0 && !params.group.hasValue() && !params.planned
     finish:
       outcome: handed-over
       message: >-
         ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. No instance can be stopped here
-        (spared: ${steps.suspects.spared}). Groups that "group" could cap: ${listed(steps.suspects.groups, "none")}.
-        If the cause is in another account, start there with "payer". If the cost is meant, start with planned=true.
+        (spared: ${steps.suspects.spared}). Groups that "group" could cap: ${listed(steps.suspects.groups, "none")}. If
+        the cause is in another account, start there with "payer". If the cost is expected, start with planned=true.
   - id: finding
     when: run.mode == "diagnose" && !params.planned
     finish:
       outcome: done
       message: >-
-        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would
-        ${params.group.optMap(g, "cap the group " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")}, and leave
-        ${counted(steps.suspects.spared, "other new instance")} running. GuardDuty
-        ${steps.suspects.threats == "0" ? "has no severe finding on them" : "is off or unreadable, so an attack is not ruled out"}.
-        Look at who started them, and ask whether they are needed.
+        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would ${params.group.optMap(g, "cap the group
+        " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")}, and leave ${counted(steps.suspects.spared, "other new
+        instance")} running. GuardDuty ${steps.suspects.threats == "0" ? "has no severe finding on them" : "is off or unreadable,
+        so an attack is not ruled out"}. Check who started them, and ask whether they are needed.
   - assert: size(vars.ids) <= 20 || params.planned
     message: ${size(vars.ids)} instances were found, and a run stops 20 at most. Choose some with "only".
 
 act:
-  - id: meant                             # asks, and ends the run
+  - id: meant                             # needs approval, and ends the run
     when: params.planned
     run: cost-call-planned
     with: { anomaly: "${vars.anomaly.anomalyId}", payer: "${params.payer.orValue(target.name)}", dollars: "${vars.dollars}", day: "${vars.day}" }
-  - id: cap                               # asks first
+  - id: cap                               # needs approval
     when: params.group.hasValue()
     run: group-cap
     with: { group: "${params.group.value()}", region: "${vars.region}" }
@@ -106,7 +105,7 @@ act:
             action: aws.call
             with: { service: ec2, operation: DeleteTags, region: "${vars.region}",
                     params: { resources: "${vars.ids}", tags: [ { key: "tasuki:stopped-by" } ] } }
-      - id: stop                          # undo: started again, on a person's order
+      - id: stop                          # undo: started again, when a responder orders it
         title: Stop the instances
         action: aws.call
         with: { service: ec2, operation: StopInstances, region: "${vars.region}",
@@ -125,7 +124,7 @@ verify:
     run: cost-anomaly
     with: { anomaly: "${vars.anomaly.anomalyId}", payer: "${params.payer.orValue(target.name)}" }
   - when: steps.later.found.exists(a, a.anomalyEndDate == "" || a.anomalyEndDate.substring(0, 10) > vars.today)
-    finish: { outcome: handed-over, message: "The anomaly went on after ${vars.today}. Look at ${vars.causes}." }
+    finish: { outcome: handed-over, message: "The anomaly went on after ${vars.today}. Check ${vars.causes}." }
   - finish:
       outcome: done
       message: >-

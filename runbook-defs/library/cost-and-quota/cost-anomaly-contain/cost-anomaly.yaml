@@ -1,5 +1,5 @@
 block: cost-anomaly
-title: Read a cost anomaly that nobody has called expected
+title: Read a cost anomaly that is not marked as expected
 summary: Cost Explorer charges for each request, and is up to a day behind.
 parameters:
   anomaly: { type: string, description: Its id; empty for the largest of two weeks }

@@ -1,5 +1,5 @@
 block: group-cap
-title: Ask, and keep an Auto Scaling group from growing
+title: Cap an Auto Scaling group after approval
 parameters:
   group: { type: string, description: Its name }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -18,8 +18,8 @@ steps:
   - id: lower
     title: Cap ${params.group} at ${steps.sizes.desired}
     gate: >-
-      Lower the maximum of ${params.group} from ${steps.sizes.most} to its size of ${steps.sizes.desired}?
-      If it has grown since this question, the surplus is terminated.
+      Lower the maximum of ${params.group} from ${steps.sizes.most} to its size of ${steps.sizes.desired}? If it has
+      grown since this approval request, the surplus is terminated.
     lock: group/${params.group}
     action: aws.call
     with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",

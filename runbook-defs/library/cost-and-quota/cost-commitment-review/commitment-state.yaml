@@ -1,7 +1,7 @@
 block: commitment-state
-title: Find the Savings Plans and Reserved Instances of EC2 that end soon, and about which nobody has decided
+title: Find expiring Savings Plans and EC2 Reserved Instances with no recorded decision
 parameters:
-  within: { type: duration, description: What ends within this time counts; so does what has ended in the last week }
+  within: { type: duration, description: "Include those that expire within this time, and those that expired in the last week" }
   region: { type: string, default: "", max: 30, description: Of Reserved Instances; empty for the target's region }
 steps:
   - set: { from: run.started - duration("168h"), to: run.started + params.within }

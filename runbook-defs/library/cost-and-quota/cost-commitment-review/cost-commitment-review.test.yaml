@@ -14,7 +14,7 @@ given:
     planUse: { total: { utilization: { utilizationPercentage: "61.25" } } }
     reservedUse: { error: invalid }
     advice: {}
-  people:
+  responders:
     - { at: decision, by: hanako, answer: { choice: let-end, proof: FIN-7 } }
     - { at: record, by: taro, approve: true }
 cases:
@@ -24,23 +24,23 @@ cases:
     expect: { starts: { start: propose } }
   - name: diagnose names what ends, and how much was used
     mode: diagnose
-    people: []
+    responders: []
     expect:
       outcome: done
       ran: []
       message: "undecided: Compute Savings Plan 12.5 USD/h (2026-01-12), RI 4 × m5.large (2026-01-03). Percent used in 30 days: Savings Plans 61, Reserved Instances unknown"
   - name: a renewal that is queued is recorded on both kinds
     answers: { after/plans: { savingsPlans: [{ state: queued }] } }
-    people: [{ at: decision, by: hanako, answer: { choice: renewed, proof: FIN-7 } }, { at: record, by: taro, approve: true }]
+    responders: [{ at: decision, by: hanako, answer: { choice: renewed, proof: FIN-7 } }, { at: record, by: taro, approve: true }]
     expect: { outcome: done, ran: [eachPlan.0/tagPlan, tagReserved], inputs: { tagReserved: { params: { resources: [r1] } } } }
   - name: a renewal that AWS does not show is not recorded
-    people: [{ at: decision, by: hanako, answer: { choice: renewed, proof: FIN-7 } }]
+    responders: [{ at: decision, by: hanako, answer: { choice: renewed, proof: FIN-7 } }]
     expect: { outcome: refused, ran: [], message: no commitment that is queued }
   - name: an undo removes the tags
     answers: { recorded/plans: { error: denied } }
-    more-people: [{ at: recorded/plans, by: taro, choose: undo, reason: wrong account }]
+    more-responders: [{ at: recorded/plans, by: taro, choose: undo, reason: wrong account }]
     expect: { undone: [tagReserved, eachPlan.0/tagPlan] }
-  - name: somebody else decides while people think
+  - name: someone else decides before approval
     answers:
       commitment-undecided/latest/plans: {}
       commitment-undecided/latest/reserved: [{ reservedInstances: [{ state: active, end: now }] }, { reservedInstances: [{ state: active, end: now }] }, {}]

@@ -1,19 +1,19 @@
 runbook: cost-commitment-review
-title: Review Savings Plans and Reserved Instances that end or lie unused
+title: Review expiring or unused Savings Plans and Reserved Instances
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Start it in the account that owns them. Says how much of them was used in 30 days, which end soon or have just ended, and
-  what AWS recommends. A person renews them or lets them end: Tasuki buys nothing. It checks that a renewal exists, and if a
-  second person agrees, tags them with the decision, so that nobody is asked again. Cost Explorer charges for each request.
-  Reservations of other services than EC2, exchanges and sales are left to a person.
+  Start it in the account that owns the commitments. Reports their utilization over 30 days, which ones expire soon or have
+  just expired, and what AWS recommends. You renew them or let them expire: Tasuki buys nothing. It checks that a renewal
+  exists and, after a second user approves, tags them with the decision so that nobody is asked again. Cost Explorer charges
+  for each request. Reservations for services other than EC2, exchanges and sales need manual work.
 symptoms: [Savings Plan expires, Reserved Instances (RI) have ended and On-Demand cost rises, commitment has a low utilization]
 target: account
 lock: commitments
 premise:                                  # checked again after approval; if false, the run ends
   - commitment-undecided: { within: "${params.within}", region: "${params.region}" }
 parameters:
-  within: { type: duration, default: 30d, min: 1d, max: 365d, description: What ends within this time is to be decided }
+  within: { type: duration, default: 30d, min: 1d, max: 365d, description: Review commitments that expire within this time }
   region: { type: string, default: "", max: 30, description: Of Reserved Instances; empty for the target's region }
 triggers:
   - source: eventbridge
@@ -57,7 +57,7 @@ decide:
       message: >-
         Ending and undecided: ${listed(steps.it.ending, "none")}. Percent used in 30 days: Savings Plans ${listed(vars.plans, "unknown")},
         Reserved Instances ${listed(vars.reserved, "unknown")}. USD an hour that AWS recommends on top: ${listed(vars.hourly, "unknown")}.
-        If little was used, look at what has moved to Spot, another family or another region before you renew.
+        If little was used, check what has moved to Spot, another family or another region before you renew.
 
 act:
   - id: decision
@@ -65,20 +65,20 @@ act:
       who: ["@owner"]
       text: >-
         These end: ${steps.it.ending.join(", ")}. Percent used in 30 days: Savings Plans ${listed(vars.plans, "unknown")}, Reserved
-        Instances ${listed(vars.reserved, "unknown")}. Buy or queue what is to follow them in AWS's console, or let them end.
-        A purchase binds you for a year or three.
+        Instances ${listed(vars.reserved, "unknown")}. Buy or queue their renewals in the AWS console, or let them expire. A
+        purchase commits you for one or three years.
       fields:
-        choice: { type: string, choices: [renewed, let-end], description: What you did }
+        choice: { type: string, choices: [renewed, let-end], description: The action that you took }
         proof: { type: string, max: 300, description: A ticket or URL with the reasons }
       within: 7d
   - { id: after, run: commitment-state, with: { within: "${params.within}", region: "${params.region}" } }
   - id: bought
     assert: steps.decision.choice != "renewed" || steps.after.fresh > 0
-    message: This account has no commitment that is queued or was bought in the last week. Look at the purchase, and start again.
+    message: This account has no commitment that is queued or was bought in the last week. Check the purchase, and start again.
   - id: record
     gate: >-
-      ${steps.decision.by} says "${steps.decision.choice}" (${steps.decision.proof}) of ${steps.it.ending.join(", ")}. Tag them so?
-      Nobody is asked about them again, and what nothing covers then costs On-Demand prices.
+      ${steps.decision.by} says "${steps.decision.choice}" (${steps.decision.proof}) of ${steps.it.ending.join(", ")}. Tag them
+      with this decision? Nobody is asked about them again, and uncovered usage is then billed at On-Demand prices.
     steps:
       - id: eachPlan
         foreach: { in: steps.it.plans, as: arn }

@@ -14,16 +14,16 @@ cases:
   - name: diagnose names those that cost more
     mode: diagnose
     params: { namespace: "" }
-    expect: { outcome: done, ran: [], message: "than before: ml +96. One" }
+    expect: { outcome: done, ran: [], message: "has risen: ml +96. A namespace" }
   - name: no namespace is capped that nobody named
     params: { namespace: "" }
     expect: { outcome: refused, ran: [], message: ml +96 }
   - name: the cap leaves room for a rollout, and does not count pods that have ended
-    people: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }]
+    responders: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }]
     expect: { outcome: done, ran: [cap], inputs: { cap: { manifest: { spec: { hard: { pods: "4" } } } } } }
   - name: an undo deletes the quota
     answers: { enforced: { error: denied } }
-    people: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }, { at: enforced, by: taro, choose: undo, reason: a sale }]
+    responders: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }, { at: enforced, by: taro, choose: undo, reason: a sale }]
     expect: { undone: [cap], inputs: { cap/undo/lift: { uid: u1 } } }
   - name: no metrics are not taken for no cost
     answers: { rise: {} }
@@ -31,7 +31,7 @@ cases:
   - name: a small rise needs nothing
     params: { rise: 100 }
     expect: { outcome: no-action, ran: [] }
-  - name: the pods end while people think
+  - name: the pods end before approval
     answers: { namespace-costs-more/latest/rise: [{ found: true, value: 96.5 }, { found: true }] }
-    people: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }]
+    responders: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }

@@ -1,12 +1,12 @@
 runbook: namespace-cost-cap
-title: Find the namespace whose cost runs away, and cap it
+title: Find and cap a namespace with runaway cost
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Reads the metrics of Kubecost or OpenCost in Prometheus, and names the namespaces that cost more than a day ago. If people
-  agree, it gives the one that you name a ResourceQuota for a quarter more pods than it has, so that it stops growing.
-  The quota stays until somebody deletes it. It stops no pod. Lowering replicas or requests, volumes and traffic are left to
-  a person. For instances outside of a cluster use cost-anomaly-contain.
+  Reads Kubecost or OpenCost metrics from Prometheus, and lists the namespaces that cost more than they did a day ago. After
+  approval, it gives the namespace that you specify a ResourceQuota for 25 % more pods than it has, so that it stops
+  growing. The quota stays until someone deletes it. It stops no pods. Lowering replicas or requests, and the cost of
+  volumes and traffic, need manual work. For instances outside a cluster, use cost-anomaly-contain.
 symptoms: [Kubecost or OpenCost shows a namespace over budget, cluster cost jumps, a team's pods multiply]
 target: cluster
 max-duration: 30m
@@ -14,9 +14,9 @@ lock: capacity/${params.namespace}
 premise:                                  # checked again after approval; if false, the run ends
   - namespace-costs-more: { namespace: "${params.namespace}", before: "${params.before}", rise: "${params.rise}" }
 parameters:
-  namespace: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9]{0,62})?", description: The one to cap; empty only looks at all }
-  before: { type: duration, default: 1d, min: 1h, max: 30d, description: How long ago the cost was usual; within Prometheus's retention }
-  rise: { type: int, default: 10, min: 1, max: 10000000, description: The rise in a day's cost that counts; in Kubecost's currency }
+  namespace: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9]{0,62})?", description: The namespace to cap; empty only reports on all }
+  before: { type: duration, default: 1d, min: 1h, max: 30d, description: How long ago the cost was normal; must be within Prometheus's retention }
+  rise: { type: int, default: 10, min: 1, max: 10000000, description: "The rise in daily cost that counts, in Kubecost's currency" }
 triggers:
   - source: alertmanager
     when: alert.name in ["OpenCostAnomalyDetected", "OpenCostMonthlyBudgetExceeded"]
@@ -31,19 +31,19 @@ decide:
     when: "!steps.costs.measured"
     finish:
       outcome: handed-over
-      message: Prometheus has no costs for this. Look at the namespace's name, and at whether it scrapes Kubecost with honor_labels.
+      message: Prometheus has no costs for this. Check the namespace's name, and whether it scrapes Kubecost with honor_labels.
   - id: well
     when: steps.costs.most < params.rise
     finish:
       outcome: no-action
-      message: No cost of pods has risen by ${params.rise} a day. Look at idle nodes, volumes and traffic in Kubecost.
+      message: No cost of pods has risen by ${params.rise} a day. Check idle nodes, volumes and traffic in Kubecost.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        A day costs more than before: ${steps.costs.rises.join(", ")}. One without data from then counts in full. It would cap the
-        pods of the "namespace" that you give. Look at whether the demand is real, a loop, or a miner (compromised-workload-quarantine).
+        Daily cost has risen: ${steps.costs.rises.join(", ")}. A namespace without earlier data counts in full. It would cap the pods of
+        the "namespace" that you give. Check whether the demand is real, a loop, or a miner (compromised-workload-quarantine).
   - id: chosen
     assert: params.namespace != ""
     message: 'Nothing was changed. Give one as "namespace": ${steps.costs.rises.join(", ")}.'
@@ -60,15 +60,15 @@ protect:
     keep: { count: size(result.items) }
   - id: once
     assert: steps.earlier.count == 0
-    message: ${params.namespace} has the quota tasuki-cost-cap already. Look at the requests of its pods.
+    message: ${params.namespace} has the quota tasuki-cost-cap already. Check the requests of its pods.
   - set: { most: steps.pods.count + (steps.pods.count + 3) / 4 }
 
 act:
   - id: cap
     title: Cap ${params.namespace} at ${counted(vars.most, "pod")}
     gate: >-
-      Cap ${params.namespace} at ${counted(vars.most, "pod")}? It has ${steps.pods.count}, and a day costs ${int(steps.costs.most)} more than before.
-      Further pods are refused, also those that real demand or a release needs.
+      Cap ${params.namespace} at ${counted(vars.most, "pod")}? It has ${steps.pods.count}, and its daily cost is ${int(steps.costs.most)}
+      more than before. Additional pods are refused, also those that real demand or a release needs.
     action: kubernetes.apply
     with: { kind: ResourceQuota, namespace: "${params.namespace}", name: tasuki-cost-cap,
             manifest: { spec: { hard: { pods: "${string(vars.most)}" } } } }
@@ -92,5 +92,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${params.namespace} cannot grow beyond ${counted(vars.most, "pod")}, and costs as much as before the run. Have its team mend the
+        ${params.namespace} cannot grow beyond ${counted(vars.most, "pod")}, and costs as much as before the run. Have its team fix the
         cause, then delete the ResourceQuota tasuki-cost-cap.

@@ -3,7 +3,7 @@ title: Read what namespaces cost by the metrics of Kubecost or OpenCost
 summary: CPU, memory and GPUs, in their currency for a day at the present rate. Volumes and traffic are not counted.
 parameters:
   namespace: { type: string, description: Only this one; empty for the five that have risen most }
-  before: { type: duration, description: How long ago the cost was usual }
+  before: { type: duration, description: How long ago the cost was normal }
 steps:
   - set:
       cost: >-

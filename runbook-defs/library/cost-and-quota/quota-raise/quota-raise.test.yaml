@@ -18,7 +18,7 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: "in an hour: 62. It would ask for 96" }
   - name: more is asked for, and granted
-    people: [ { at: request, by: hanako, approve: true } ]
+    responders: [ { at: request, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [request], message: is 96 now }
   - name: an open request is followed, and a refusal is said
     answers:
@@ -27,7 +27,7 @@ cases:
     expect: { outcome: handed-over, ran: [], message: DENIED }
   - name: an undo withdraws nothing
     answers: { decided: { error: denied } }
-    people:
+    responders:
       - { at: request, by: hanako, approve: true }
       - { at: decided, by: taro, choose: undo, reason: no help }
     expect: { outcome: failed, ran: [request], undone: [] }
@@ -37,10 +37,10 @@ cases:
   - name: a slip of a digit is refused
     params: { desired: 960 }
     expect: { outcome: refused, ran: [] }
-  - name: the alarm ends while people think
+  - name: the alarm ends before approval
     params: { alarm: vcpus }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: request, by: hanako, approve: true } ]
+    responders: [ { at: request, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names the metric
     alert: { source: cloudwatch, name: vcpus, account: "111122223333",

@@ -3,9 +3,9 @@ title: Ask AWS for a higher quota
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  Finds the quota and says how much of it is used. If a person agrees, it asks AWS for more, at most three times as
-  much; a request cannot be withdrawn. If one is open already, it follows that. It waits up to a week for AWS. Freeing
-  what is used, and answering AWS's questions in the support case, are left to a person.
+  Finds the quota and reports how much of it is used. After approval, it requests an increase from AWS, to at most three
+  times the current value. A request cannot be withdrawn. If one is already open, it tracks that request. It waits up to
+  a week for AWS. You must free up resources and reply in the support case yourself.
 symptoms:
   - service quota is nearly used up
   - LimitExceeded or VcpuLimitExceeded
@@ -19,9 +19,9 @@ parameters:
   service: { type: string, default: ec2, pattern: "[-a-z0-9]{1,63}", description: The service's code in Service Quotas }
   quota: { type: string, default: "", max: 200, description: "Its code such as L-1216C47A, or a part of its name" }
   usage: { type: string, default: "", max: 200,
-           description: "Or Resource and Class of its metric, as vCPU Standard/OnDemand" }
-  desired: { type: int, optional: true, min: 1, description: The new value; else half as much again }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+           description: "Or the Resource and Class of its metric, such as vCPU Standard/OnDemand" }
+  desired: { type: int, optional: true, min: 1, description: The new value; by default 50 % more }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's; us-east-1 for a global quota }
 triggers:
   - source: cloudwatch
@@ -78,10 +78,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        "${vars.quota.quotaName}" is ${vars.value}. Highest use in an hour:
-        ${steps.used.found.orValue(false) ? string(int(steps.used.max.orValue(0.0))) : "not measured"}. It would
-        ${vars.pending ? "follow the request that is open" : "ask for " + string(vars.desired)}. AWS may take days:
-        look at what can be freed, and at whether the growth is wanted.
+        "${vars.quota.quotaName}" is ${vars.value}. Highest use in an hour: ${steps.used.found.orValue(false) ?
+        string(int(steps.used.max.orValue(0.0))) : "not measured"}. It would ${vars.pending ? "follow the request that
+        is open" : "ask for " + string(vars.desired)}. AWS may take days: check what can be freed, and whether the
+        growth is wanted.
 
 act:
   - id: request
@@ -128,4 +128,4 @@ verify:
         Case so far: ${listed(steps.decided.ticket, "none")}.
   - finish:
       outcome: done
-      message: The quota "${vars.quota.quotaName}" is ${steps.applied.value.orValue(0)} now. Try again what was refused.
+      message: The quota "${vars.quota.quotaName}" is ${steps.applied.value.orValue(0)} now. Retry the operation that was refused.

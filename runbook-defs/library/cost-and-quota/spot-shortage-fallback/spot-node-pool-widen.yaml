@@ -1,5 +1,5 @@
 block: spot-node-pool-widen
-title: Ask, allow a NodePool of Karpenter On-Demand, and end the run
+title: Allow On-Demand in a Karpenter NodePool after approval, and end the run
 parameters:
   name: { type: name, description: Of the NodePool }
 steps:
@@ -16,14 +16,14 @@ steps:
   - when: '!("spot" in vars.types) || "on-demand" in vars.types'
     finish:
       outcome: no-action
-      message: ${params.name} is not bound to Spot. Look at its limits, and at pods that select Spot themselves.
+      message: ${params.name} is not restricted to Spot. Check its limits, and pods that select Spot themselves.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${params.name} may launch only Spot. It would allow On-Demand too, within its limit of CPUs
-        (${listed(steps.before.cpu, "none")}). Look at whether pods are Pending, and at Karpenter's log.
+        (${listed(steps.before.cpu, "none")}). Check whether pods are Pending, and Karpenter's log.
   - id: allow
     title: Allow On-Demand
     gate: >-
@@ -59,4 +59,4 @@ steps:
     within: 5m
   - finish:
       outcome: done
-      message: ${params.name} may launch On-Demand. Put that into Git, and see that Pending pods get nodes.
+      message: ${params.name} may launch On-Demand. Commit that to Git, and check that Pending pods get nodes.

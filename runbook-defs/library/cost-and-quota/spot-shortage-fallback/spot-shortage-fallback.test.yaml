@@ -16,7 +16,7 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: lacks 3 of 3 }
   - name: the group launches On-Demand, and later Spot again
-    people: [ { at: fallBack, by: hanako, approve: true } ]
+    responders: [ { at: fallBack, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [onDemand]
@@ -24,7 +24,7 @@ cases:
       inputs: { spotAgain: { params: { mixedInstancesPolicy: { instancesDistribution: { onDemandPercentageAboveBaseCapacity: 20 } } } } }
   - name: an undo goes back at once
     answers: { filled: { error: denied } }
-    people:
+    responders:
       - { at: fallBack, by: hanako, approve: true }
       - { at: full/filled, by: taro, choose: undo, reason: no help }
     expect: { outcome: failed, within: 1h, finally: [spotAgain] }
@@ -34,9 +34,9 @@ cases:
   - name: a full group is left alone
     answers: { groups: { autoScalingGroups: [ {} ] } }
     expect: { outcome: no-action, ran: [] }
-  - name: Spot comes back while people think
+  - name: Spot comes back before approval
     answers: { spot-still-short/group/groups: [ { autoScalingGroups: [ { desiredCapacity: 3 } ] }, { autoScalingGroups: [ {} ] } ] }
-    people: [ { at: fallBack, by: hanako, approve: true } ]
+    responders: [ { at: fallBack, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: diagnose says that a NodePool is bound to Spot
     mode: diagnose
@@ -44,7 +44,7 @@ cases:
     expect: { outcome: done, ran: [], message: may launch only Spot }
   - name: a NodePool is allowed On-Demand
     params: { group: "", nodePool: batch, cluster: prod-a }
-    people: [ { at: pool/allow, by: hanako, approve: true }, { at: pool/allow, by: taro, approve: true } ]
+    responders: [ { at: pool/allow, by: hanako, approve: true }, { at: pool/allow, by: taro, approve: true } ]
     expect:
       outcome: done
       inputs:
@@ -54,7 +54,7 @@ cases:
   - name: an undo binds it to Spot again
     params: { group: "", nodePool: batch, cluster: prod-a }
     answers: { taken: { error: denied } }
-    people:
+    responders:
       - { at: pool/allow, by: hanako, approve: true }
       - { at: pool/allow, by: taro, approve: true }
       - { at: pool/taken, by: taro, choose: undo, reason: no help }

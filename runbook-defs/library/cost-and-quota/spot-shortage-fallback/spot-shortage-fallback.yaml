@@ -3,9 +3,10 @@ title: Use On-Demand instances while Spot is short
 category: cost-and-quota
 owner: "@platform-sre"
 summary: >-
-  If a person agrees, an Auto Scaling group launches only On-Demand instances for twelve hours, and then Spot again;
-  those that run by then stay until they are replaced. A NodePool of Karpenter is allowed On-Demand for good, since it
-  prefers Spot by itself. Managed node groups, further types and zones, and reservations are left to a person.
+  After approval, an Auto Scaling group launches only On-Demand instances for twelve hours and then returns to Spot.
+  Instances launched in that time stay until they are replaced. A Karpenter NodePool is allowed On-Demand permanently,
+  because it prefers Spot anyway. Managed node groups, additional instance types and zones, and reservations need manual
+  work.
 symptoms:
   - no Spot capacity is available
   - Spot instances are interrupted and not replaced
@@ -16,7 +17,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   group: { type: string, default: "", max: 255, description: The Auto Scaling group }
   keepFor: { type: duration, default: 12h, min: 5s, max: 7d, description: How long it launches On-Demand }
-  maxMissing: { type: int, default: 20, min: 1, max: 1000, description: Refuse if it lacks more capacity than this }
+  maxMissing: { type: int, default: 20, min: 1, max: 1000, description: Refuse if more capacity than this is missing }
   nodePool: { type: name, optional: true, description: Or a NodePool of Karpenter }
   cluster: { type: cluster, optional: true, description: The cluster of that NodePool }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -29,15 +30,15 @@ triggers:
 
 steps:
   - assert: 'params.group == "" ? params.nodePool.hasValue() && params.cluster.hasValue() : !params.nodePool.hasValue()'
-    message: Give either "group", or "nodePool" and "cluster".
+    message: Specify either "group", or "nodePool" and "cluster".
   - id: pool
-    title: Ask, allow the NodePool On-Demand, and end
+    title: Allow On-Demand in the NodePool after approval, and end the run
     when: params.nodePool.hasValue()
     target: ${params.cluster.value()}
     run: spot-node-pool-widen
     with: { name: "${params.nodePool.value()}" }
 
-  # Look at the group.
+  # Check the group.
   - { id: group, run: group-state, with: { group: "${params.group}", region: "${params.region}" } }
   - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
   - set: { missing: steps.group.desired - steps.group.serving }
@@ -56,12 +57,12 @@ steps:
       outcome: done
       message: >-
         ${params.group} lacks ${vars.missing} of ${steps.group.desired}, since Spot is short: ${steps.launch.error} It would
-        launch 100 % On-Demand in place of ${steps.group.onDemand} % for a while. Look at whether it can take more
-        instance types and zones, which makes this rarer.
+        launch 100 % On-Demand instead of ${steps.group.onDemand} % for a while. Check whether it can take more instance
+        types and zones, which makes this rarer.
   - assert: vars.missing <= params.maxMissing
     message: ${params.group} lacks ${vars.missing}. If you can pay for so many On-Demand, raise maxMissing.
 
-  # One question covers the change and its end.
+  # One approval covers the change and its end.
   - id: fallBack
     title: Launch On-Demand for a while
     gate: >-
@@ -75,7 +76,7 @@ steps:
         with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
                 params: { autoScalingGroupName: "${params.group}",
                           mixedInstancesPolicy: { instancesDistribution: { onDemandPercentageAboveBaseCapacity: 100 } } } }
-        undo: { none: The share is set back however the run ends. }
+        undo: { none: The share is restored however the run ends. }
       - { id: full, run: group-fills, with: { group: "${params.group}", region: "${params.region}" } }
       - wait: ${params.keepFor}
     finally:

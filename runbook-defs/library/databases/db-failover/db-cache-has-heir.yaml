@@ -2,10 +2,10 @@ guard: db-cache-has-heir
 title: The primary of the cache is the same, and its replica is up to date
 parameters:
   group: { type: name, description: Id of the replication group }
-  primary: { type: string, description: Who must still be the primary }
-  failoverTarget: { type: string, formerly: heir, description: Who is to take over }
-  maxLagMillis: { type: int, description: How far it may be behind }
-  lagMayBeUnknown: { type: bool, description: People accept that there is no figure }
+  primary: { type: string, description: The node that must still be the primary }
+  failoverTarget: { type: string, formerly: heir, description: The failover target }
+  maxLagMillis: { type: int, description: The maximum replication lag }
+  lagMayBeUnknown: { type: bool, description: Accept that the lag is unknown }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - { id: latest, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
@@ -14,7 +14,7 @@ steps:
     message: ${params.group} has failed over already, or has lost ${params.failoverTarget}. Abort this run.
   - id: close
     assert: steps.latest.lagMillis <= params.maxLagMillis
-    message: ${params.failoverTarget} is ${steps.latest.lagMillis} ms behind; allowed are ${params.maxLagMillis}.
+    message: ${params.failoverTarget} is ${steps.latest.lagMillis} ms behind; the limit is ${params.maxLagMillis}.
   - id: known
     assert: steps.latest.lagMillis >= 0 || params.lagMayBeUnknown
     message: The lag of ${params.failoverTarget} is unknown. To accept that, abort and start again with unknown-lag in "despite".

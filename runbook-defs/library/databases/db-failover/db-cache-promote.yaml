@@ -1,13 +1,13 @@
 block: db-cache-promote
 title: Make a replica the primary of an ElastiCache group
 summary: >-
-  Asks, promotes, and ends the run. ElastiCache promotes by hand only while automatic failover and Multi-AZ are off. So they
-  are switched off first, and on again at the end, also after an undo.
+  After approval, promotes the replica and ends the run. ElastiCache allows manual promotion only while automatic failover
+  and Multi-AZ are off. So they are switched off first, and on again at the end, also after an undo.
 parameters:
   group: { type: name, description: Id of the replication group }
-  failoverTarget: { type: string, formerly: heir, description: Who should take over; empty for a replica in another zone }
-  maxLagMillis: { type: int, description: How far it may be behind }
-  lagMayBeUnknown: { type: bool, description: People accept that there is no figure }
+  failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
+  maxLagMillis: { type: int, description: The maximum replication lag }
+  lagMayBeUnknown: { type: bool, description: Accept that the lag is unknown }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
@@ -21,28 +21,28 @@ steps:
     on-failure: continue
   - id: idle
     assert: steps.was.status == "available"
-    message: ${params.group} is ${steps.was.status}, perhaps since ElastiCache fails it over. Look again in five minutes.
+    message: ${params.group} is ${steps.was.status}, perhaps because ElastiCache is failing it over. Check again in five minutes.
   - id: single
     assert: "!steps.was.sharded"
     message: ${params.group} has cluster mode on, where only ElastiCache itself promotes. If it does not, call AWS Support.
   - id: replica
     assert: vars.failoverTarget != ""
-    message: ${params.group} has no replica, or not the one that was named. Add one, or restore a snapshot.
+    message: ${params.group} has no replica, or not the one that you specified. Add one, or restore a snapshot.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.was.primary} is the primary of ${params.group}. It would promote ${vars.failoverTarget}, which is
-        ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"},
-        if that is at most ${params.maxLagMillis} ms. Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}.
-        Look at slow commands and hot keys first: load follows the primary.
+        ${steps.was.primary} is the primary of ${params.group}. It would promote ${vars.failoverTarget}, which is ${steps.was.lagMillis < 0
+        ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"}, if that is at most ${params.maxLagMillis}
+        ms. Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}. Check slow commands and hot keys
+        first: load follows the primary.
   - id: failover
     title: Promote ${vars.failoverTarget}
     gate: >-
-      Make ${vars.failoverTarget} the primary of ${params.group} in place of ${steps.was.primary}? Connections break, and writes that
-      it lacks are lost: it is ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"}.
-      Automatic failover is off meanwhile.
+      Make ${vars.failoverTarget} the primary of ${params.group} instead of ${steps.was.primary}? Connections break, and writes that it
+      lacks are lost: it is ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms
+      behind"}. Automatic failover is off meanwhile.
     lock: database/${params.group}
     guards:
       - db-cache-has-heir:
@@ -58,7 +58,7 @@ steps:
           operation: ModifyReplicationGroup
           region: ${params.region}
           params: { replicationGroupId: "${params.group}", automaticFailoverEnabled: false, multiAZEnabled: false, applyImmediately: true }
-        undo: { none: It is switched on again at the end in any case. }
+        undo: { none: It is always switched on again at the end. }
       - id: isManual
         title: Automatic failover is off
         action: aws.call
@@ -75,7 +75,7 @@ steps:
           operation: ModifyReplicationGroup
           region: ${params.region}
           params: { replicationGroupId: "${params.group}", primaryClusterId: "${vars.failoverTarget}", applyImmediately: true }
-        undo: { none: Failing back is another outage and so a new run. }
+        undo: { none: "Failing back causes another outage, so it is a separate run." }
       - id: isPrimary
         title: ${vars.failoverTarget} is the primary
         action: aws.call

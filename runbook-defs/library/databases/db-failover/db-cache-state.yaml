@@ -1,8 +1,8 @@
 block: db-cache-state
-title: Which node of an ElastiCache group is primary, and which could take over
+title: Find the primary of an ElastiCache group and its failover target
 parameters:
   group: { type: name, description: Id of the replication group }
-  failoverTarget: { type: string, formerly: heir, description: Who should take over; empty for a replica in another zone }
+  failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: group

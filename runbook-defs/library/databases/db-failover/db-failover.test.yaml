@@ -60,7 +60,7 @@ cases:
     answers:
       alarm-fires/alarms: { metricAlarms: [ { stateValue: ALARM } ] }
       calm: { metricAlarms: [ { stateValue: OK } ] }
-    people: [ { at: failover, by: hanako, approve: true } ]
+    responders: [ { at: failover, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [failover/promote]
@@ -75,7 +75,7 @@ cases:
           - { engine: mysql, dbInstanceStatus: available, multiAZ: true, availabilityZone: one,
               secondaryAvailabilityZone: two, latestRestorableTime: now, endpoint: { address: db.example, port: 3306 } }
       moved: { dbInstances: [ { dbInstanceStatus: available, availabilityZone: two } ] }
-    people: [ { at: failover, by: hanako, approve: true } ]
+    responders: [ { at: failover, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [failover/reboot], states: { writable/mysql: done } }
   - name: diagnose says that a cluster of RDS for MySQL chooses its writer
     mode: diagnose
@@ -84,7 +84,7 @@ cases:
                                     dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] } ] }
       db/lag: { found: true, value: 1 }
     expect: { outcome: done, ran: [], message: may take another reader }
-  - name: an ill reader is no reason to fail over
+  - name: an unhealthy reader is no reason to fail over
     params: { database: b, kind: instance }
     answers: { db/instance: { dbInstances: [ { dbClusterIdentifier: orders } ] } }
     expect: { outcome: refused, ran: [], message: b only reads in orders }
@@ -97,7 +97,7 @@ cases:
   - name: the guard refuses a reader that has fallen behind
     params: { despite: [unknown-lag] }
     answers: { db-has-heir/db/lag: { found: true, value: 5001 } }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover, by: taro, choose: abort, after: 1m, reason: it lags }
     expect: { outcome: aborted, ran: [] }
@@ -107,18 +107,18 @@ cases:
         dbClusters:
           - { status: available, latestRestorableTime: now,
               dbClusterMembers: [ { dbInstanceIdentifier: b, isClusterWriter: true } ] }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover, by: taro, choose: abort, after: 1m, reason: b writes }
     expect: { outcome: aborted, ran: [] }
-  - name: the alarm ends while people think
+  - name: the alarm ends before approval
     params: { alarm: slow }
     answers: { alarm-fires/alarms: [ { metricAlarms: [ { stateValue: ALARM } ] }, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: failover, by: hanako, approve: true } ]
+    responders: [ { at: failover, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: is OK again, ran: [] }
   - name: an undo does not fail back
     answers: { promoted: { error: denied }, db-has-heir: { holds: true } }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover/promoted, by: taro, choose: undo, reason: unreadable }
     expect: { outcome: failed, ran: [failover/promote], undone: [] }
@@ -128,13 +128,13 @@ cases:
     expect: { outcome: done, ran: [], message: "west, which is 700 ms behind" }
   - name: a global database switches over without loss
     params: { kind: global, region: us-west-2 }
-    people:
+    responders:
       - { at: global/switchover, by: hanako, approve: true }
       - { at: global/switchover, by: taro, approve: true }
     expect: { outcome: done, ran: [global/switchover] }
   - name: it loses data only where that is allowed
     params: { kind: global, region: us-west-2, allowDataLoss: true }
-    people: [ { at: global/force, by: hanako, approve: true }, { at: global/force, by: taro, approve: true } ]
+    responders: [ { at: global/force, by: hanako, approve: true }, { at: global/force, by: taro, approve: true } ]
     expect: { outcome: done, ran: [global/force] }
   - name: a failure event proposes it in the region of the event
     alert: { source: eventbridge, name: RDS DB Instance Event, account: "111122223333", region: eu-west-1,
@@ -144,7 +144,7 @@ cases:
     params: { despite: [no-backup, pending-change] }
     answers:
       db-has-heir/db/lag: { found: false }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
     expect: { outcome: aborted, ran: [] }
@@ -155,7 +155,7 @@ cases:
         dbClusters:
           - { status: available,
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
     expect: { outcome: aborted, ran: [] }
@@ -166,7 +166,7 @@ cases:
         dbClusters:
           - { status: available, latestRestorableTime: now, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    people:
+    responders:
       - { at: failover, by: hanako, approve: true }
       - { at: failover, by: taro, choose: abort, after: 1m, reason: not accepted }
     expect: { outcome: aborted, ran: [] }
@@ -178,7 +178,7 @@ cases:
         dbClusters:
           - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    people: [ { at: failover, by: hanako, approve: true } ]
+    responders: [ { at: failover, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [failover/promote] }
   - name: a misspelled risk is refused
     params: { despite: [lag] }
@@ -192,17 +192,17 @@ cases:
         dbClusters:
           - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    expect: { outcome: done, ran: [], message: "no backup of the last hour. Look at that first. To accept it, start with despite=unknown-lag,no-backup." }
+    expect: { outcome: done, ran: [], message: "no backup of the last hour. Check that first. To accept it, start with despite=unknown-lag,no-backup." }
   - name: diagnose promises no failover to a reader that is too far behind
     mode: diagnose
     answers: { db/lag: { found: true, value: 5001 } }
     expect: { outcome: done, ran: [], message: It would NOT fail over to c }
   - name: full storage is no reason to fail over
     answers: { db/cluster: { dbClusters: [ { status: storage-full } ] } }
-    expect: { outcome: refused, ran: [], message: "the same trouble" }
+    expect: { outcome: refused, ran: [], message: "the same problem" }
   - name: a global database does not move to the region that writes
     params: { kind: global, region: us-east-1 }
-    expect: { outcome: refused, ran: [], message: "that of the secondary cluster" }
+    expect: { outcome: refused, ran: [], message: "the region of the secondary cluster" }
   - name: an alarm on a cluster proposes it
     alert: { source: cloudwatch, name: slow, account: "111122223333",
              labels: { namespace: AWS/RDS, metric: WriteLatency, DBClusterIdentifier: orders } }
@@ -217,7 +217,7 @@ cases:
     expect: { outcome: done, ran: [], message: "promote c, which is about 20 ms behind" }
   - name: ElastiCache promotes a replica, and fails over by itself again afterwards
     params: { kind: elasticache }
-    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true } ]
+    responders: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true } ]
     expect:
       outcome: done
       ran: [cache/manual, cache/promote]
@@ -227,16 +227,16 @@ cases:
   - name: a replica of ElastiCache that has fallen behind is not promoted
     params: { kind: elasticache }
     answers: { db-cache-has-heir/latest/delay: { found: true, value: 6 } }
-    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
+    responders: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
               { at: cache/failover, by: taro, choose: abort, after: 1m, reason: it lags } ]
     expect: { outcome: aborted, ran: [] }
   - name: automatic failover comes back after a promotion that ElastiCache refuses
     params: { kind: elasticache }
     answers: { cache/promote: { error: invalid } }
-    people: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
+    responders: [ { at: cache/failover, by: hanako, approve: true }, { at: cache/failover, by: taro, approve: true },
               { at: cache/promote, by: taro, choose: abort, reason: refused } ]
     expect: { outcome: aborted, ran: [cache/manual], states: { cache/automatic: done } }
-  - name: diagnose names the nodes of MemoryDB that are ill
+  - name: diagnose names the nodes of MemoryDB that are unhealthy
     mode: diagnose
     params: { kind: memorydb }
     expect: { outcome: handed-over, ran: [], message: "not available: m2. Shards without a replica: none." }
@@ -246,7 +246,7 @@ cases:
   - name: a drill fails a shard of MemoryDB over
     params: { kind: memorydb }
     drill: true
-    people: [ { at: memory/practice, by: hanako, approve: true } ]
+    responders: [ { at: memory/practice, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [memory/practice] }
   - name: an issue of AWS Health that names a cache diagnoses it
     alert: { source: health, name: AWS_ELASTICACHE_OPERATIONAL_ISSUE, account: "111122223333",

@@ -3,29 +3,29 @@ title: Fail a database over to its replica
 category: databases
 owner: "@platform-sre"
 summary: >-
-  For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, if a person agrees, fails over once. All connections
+  For RDS, Aurora, DocumentDB and Neptune. Finds the writer and the best replica and, after approval, fails over once. All connections
   break, usually for a minute or two. It never fails back. A global database moves to another region instead, and loses writes only with
-  allowDataLoss. In ElastiCache without cluster mode it promotes a replica: writes that this lacks are lost, and automatic failover is off
-  meanwhile. MemoryDB fails over by itself: it waits for that, and starts a failover only in a drill, which is a run started for practice.
+  allowDataLoss. For ElastiCache without cluster mode it promotes a replica: unreplicated writes are lost, and automatic failover is off
+  during the change. MemoryDB fails over by itself, so the runbook only waits for that; it starts a MemoryDB failover only in a drill.
 symptoms: [database does not answer, writer hangs, database connections time out]
 target: account
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
   database: { type: name, description: Its identifier in AWS }
-  kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: What it identifies }
-  region: { type: string, default: "", description: Empty for the target's; for global the region that takes over }
-  failoverTarget: { type: string, formerly: heir, default: "", max: 63, description: The reader to promote; empty for the best. RDS for MySQL chooses by itself }
-  maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: How far that reader may be behind; not used for a global database }
+  kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: The kind of database }
+  region: { type: string, default: "", description: "Empty for the target's region; for a global database, the region that takes over" }
+  failoverTarget: { type: string, formerly: heir, default: "", max: 63, description: The reader to promote; empty picks the best one. RDS for MySQL chooses by itself }
+  maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: The maximum lag of that reader; not used for a global database }
   despite: { type: list, of: string, default: [], max: 3,
              description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
   allowDataLoss: { type: bool, default: false, description: For a global database whose primary region is down }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long a cluster or instance must stay available; not for other kinds }
-  probeSchema: { type: string, default: "", description: The database of a cluster or instance in which to try a write; empty tries none }
-  probeHost: { type: string, optional: true, description: What applications connect to if that is a proxy }
+  probeSchema: { type: string, default: "", description: The database in which to test a write on a cluster or instance; empty skips the test }
+  probeHost: { type: string, optional: true, description: "The host that applications connect to, if it is a proxy" }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute; no "start" only diagnoses
   - source: cloudwatch                    # not replica lag: a replica that lags is the one not to promote
     when: >-
       alert.labels.namespace in ["AWS/RDS", "AWS/DocDB", "AWS/Neptune"]
@@ -50,13 +50,13 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     with: { database: '${alert.labels.entity.split(":")[6]}', region: '${alert.labels.entity.split(":")[3]}',
             kind: '${{"db": "instance", "cluster": "cluster", "replicationgroup": "elasticache"}[alert.labels.entity.split(":")[5]]}' }
 
-steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - id: global
-    title: Ask, move the global database to another region, and end
+    title: Move the global database to another region after approval, and end the run
     when: params.kind == "global"
     run: db-region-switch
     with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
-  - { id: cache, when: params.kind == "elasticache", run: db-cache-promote,    # asks, and ends the run
+  - { id: cache, when: params.kind == "elasticache", run: db-cache-promote,    # needs approval, and ends the run
       with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
               lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" } }
   - { id: memory, when: params.kind == "memorydb", run: db-memory-await,       # ends the run
@@ -83,33 +83,34 @@ steps:                                    # a false assert undoes and ends the r
 
   # Where a failover does not help.
   - when: steps.db.status in ["failing-over", "rebooting"]
-    finish: { outcome: no-action, message: "${steps.db.name} is ${steps.db.status} already. Look again in five minutes." }
+    finish: { outcome: no-action, message: "${steps.db.name} is ${steps.db.status} already. Check again in five minutes." }
   - assert: '!steps.db.status.matches("storage-full|incompatible|inaccessible|stop")'
-    message: ${steps.db.name} is ${steps.db.status}. A replica would have the same trouble; mend that cause.
+    message: ${steps.db.name} is ${steps.db.status}. A replica would have the same problem; fix that cause.
   - assert: params.database in [steps.db.name, steps.db.writer]
     message: ${params.database} only reads in ${steps.db.name}. A failover does not help; reboot or replace that reader.
   - assert: vars.failoverTarget != ""
     message: >-
-      ${steps.db.name} has no available replica, or not the one that was named. Add one, or restore the backup,
-      which reaches to ${steps.db.restorable}.
+      ${steps.db.name} has no available replica, or not the one that you specified. Add one, or restore the backup,
+      which is current up to ${steps.db.restorable}.
   - id: findingRisky
     when: run.mode == "diagnose" && (size(vars.risks) > 0 || steps.db.lagMillis > params.maxLagMillis)
     finish:
       outcome: done
       message: >-
-        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${vars.failoverTarget} as things are. That replica is
-        ${steps.db.lagInWords.en}; allowed are ${params.maxLagMillis} ms.${"no-backup" in vars.risks ? " There is no backup of the last hour." : ""}${
-        "pending-change" in vars.risks ? " A modification is pending." : ""} Look at that first.${
-        size(vars.risks) > 0 ? " To accept it, start with despite=" + vars.risks.join(",") + "." : ""}
+        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${vars.failoverTarget} in its current state. That replica is
+        ${steps.db.lagInWords.en}; the limit is ${params.maxLagMillis} ms.${"no-backup" in vars.risks ? " There is no backup of the last
+        hour." : ""}${ "pending-change" in vars.risks ? " A modification is pending." : ""} Check that first.${ size(vars.risks) > 0 ? " To
+        accept it, start with despite=" + vars.risks.join(",") + "." : ""}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} writes. It would fail over to
-        ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}. Open issues
-        of AWS: ${size(steps.around.awsIssues)}. Look at slow queries and long transactions first: load follows the writer.${
-        steps.db.isCluster && steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader." : ""}
+        ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} is the writer. It would fail over to
+        ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"),
+        "none in two hours")}. Open issues of AWS: ${size(steps.around.awsIssues)}. Check slow queries and long transactions first: load
+        follows the writer.${ steps.db.isCluster && steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another
+        reader." : ""}
 
   # Change. If the answer of RDS is lost, Tasuki itself holds the run and asks whether it happened, so it never fails over twice.
   - id: failover

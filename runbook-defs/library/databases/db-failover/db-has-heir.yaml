@@ -1,11 +1,11 @@
 guard: db-has-heir
-title: A replica that is up to date can take over, and there is a backup
+title: An up-to-date replica can take over, and there is a backup
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
-  writer: { type: string, description: Who must still be the writer }
-  failoverTarget: { type: string, formerly: heir, description: Who is to take over }
-  maxLagMillis: { type: int, default: 5000, description: How far it may be behind }
+  writer: { type: string, description: The instance that must still be the writer }
+  failoverTarget: { type: string, formerly: heir, description: The failover target }
+  maxLagMillis: { type: int, default: 5000, description: The maximum replication lag }
   despite: { type: list, of: string, default: [], description: "Accepted: unknown-lag, no-backup, pending-change" }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
@@ -14,13 +14,13 @@ steps:
     with: { database: "${params.database}", isCluster: "${params.isCluster}", heir: "${params.failoverTarget}",
             region: "${params.region}" }
   - assert: steps.db.writer == params.writer
-    message: The database has failed over already; ${steps.db.writer} writes now. Abort this run.
+    message: The database has failed over already; ${steps.db.writer} is now the writer. Abort this run.
   - assert: steps.db.status in ["available", "backing-up", "storage-optimization"]
     message: ${params.database} is busy (${steps.db.status}).
   - assert: steps.db.heir != ""
     message: ${params.failoverTarget} is no longer an available replica.
   - assert: steps.db.lagMillis <= params.maxLagMillis
-    message: ${params.failoverTarget} is ${steps.db.lagMillis} ms behind; allowed are ${params.maxLagMillis}.
+    message: ${params.failoverTarget} is ${steps.db.lagMillis} ms behind; the limit is ${params.maxLagMillis}.
   - assert: steps.db.restorable > now - duration("1h") || "no-backup" in params.despite
     message: >-
       ${params.database} has no backup of the last hour (latest: ${steps.db.restorable}).

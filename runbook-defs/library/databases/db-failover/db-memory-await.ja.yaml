@@ -5,7 +5,7 @@ parameters.cluster: クラスター名
 parameters.region: リージョン。空なら対象のリージョン
 shards.evidence: フェイルオーバー前のシャード
 finding.message: >-
-  ${params.cluster} で利用できないノード: ${listed(steps.shards.ill, "なし")}。レプリカのないシャード: ${listed(steps.shards.alone, "なし")}。
+  ${params.cluster} で利用できないノード: ${listed(steps.shards.unhealthy, "なし")}。レプリカのないシャード: ${listed(steps.shards.alone, "なし")}。
   MemoryDB は自動でフェイルオーバーするため、実行しても完了を待つだけです。
   イベントと遅いコマンドを確認してください。応答しないノードが交換されない場合は AWS サポートに連絡してください。
 practice.title: シャード ${steps.shards.first} をフェイルオーバー

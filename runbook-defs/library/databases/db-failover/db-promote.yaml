@@ -1,10 +1,10 @@
 block: db-promote
 title: Fail a database over once, and wait for the new writer
-summary: The caller gives the gate, the lock and the guard db-has-heir.
+summary: The caller provides the gate, the lock and the guard db-has-heir.
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
-  writer: { type: string, description: The writer before; of an instance its zone }
+  writer: { type: string, description: "The previous writer, or the previous zone of an instance" }
   failoverTarget: { type: string, formerly: heir, description: The reader to promote; empty lets RDS choose }
   steady: { type: duration, description: How long it must be available at the end }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -21,9 +21,9 @@ steps:
           params:
             dbClusterIdentifier: ${params.database}
             targetDBInstanceIdentifier: ${optional.ofNonZeroValue(params.failoverTarget)}
-        undo: { none: Failing back is another outage and so a new run. }
+        undo: { none: "Failing back causes another outage, so it is a separate run." }
       - id: promoted
-        title: Another member writes, and ${params.writer} is a reader
+        title: Another member is the writer, and ${params.writer} is a reader
         action: aws.call
         with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
                 params: { dbClusterIdentifier: "${params.database}" } }
@@ -41,7 +41,7 @@ steps:
         action: aws.call
         with: { service: rds, operation: RebootDBInstance, region: "${params.region}",
                 params: { dbInstanceIdentifier: "${params.database}", forceFailover: true } }
-        undo: { none: Failing back is another outage and so a new run. }
+        undo: { none: "Failing back causes another outage, so it is a separate run." }
       - id: moved                         # RDS shows the new zone some minutes late
         title: ${params.database} is available outside ${params.writer}
         action: aws.call

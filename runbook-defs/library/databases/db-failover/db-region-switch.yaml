@@ -1,6 +1,6 @@
 block: db-region-switch
 title: Move the writer of an Aurora global database to another region
-summary: Asks, switches, and ends the run. Give the region that takes over, since the other one may be down.
+summary: After approval, switches regions and ends the run. Give the region that takes over, since the other one may be down.
 parameters:
   database: { type: name, description: The global cluster }
   allowDataLoss: { type: bool, description: Do not wait for the old primary }
@@ -20,7 +20,7 @@ steps:
   - assert: "!steps.regions.busy"
     message: ${params.database} is switching already.
   - assert: steps.regions.failoverTarget != ""
-    message: ${steps.regions.writer} writes. Give as "region" that of the secondary cluster that should take over.
+    message: ${steps.regions.writer} is the writer. Set "region" to the region of the secondary cluster that should take over.
   - id: behind
     action: aws.metric
     with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
@@ -31,8 +31,8 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${steps.regions.writer} writes. It would promote ${steps.regions.failoverTarget}, which is ${listed(steps.behind.millis, "an unknown time")} behind.
-        Look at whether applications can reach that region, and whether both have the same engine version.
+        ${steps.regions.writer} is the writer. It would promote ${steps.regions.failoverTarget}, which is ${listed(steps.behind.millis, "an
+        unknown time")} behind. Check whether applications can reach that region, and whether both have the same engine version.
   - lock: database/${params.database}
     steps:
       - id: switchover
@@ -67,4 +67,4 @@ steps:
           result.globalClusters.exists(g, g.status == "available"
           && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.failoverTarget))
         within: 30m
-  - finish: { outcome: done, message: "${steps.regions.failoverTarget} writes. Repoint clients that use a regional endpoint." }
+  - finish: { outcome: done, message: "${steps.regions.failoverTarget} is now the writer. Repoint clients that use a regional endpoint." }

@@ -1,12 +1,12 @@
 block: db-state
-title: Who writes in a database, and who could take over
+title: Find the writer of a database and its failover target
 summary: >-
   Reads a cluster of Aurora, RDS, DocumentDB or Neptune, or an RDS instance. For a member of a cluster it reads
   the cluster. Writer and standby of a Multi-AZ instance have no names, so their zones stand for them.
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
-  failoverTarget: { type: string, formerly: heir, default: "", description: Who should take over; empty for the best reader }
+  failoverTarget: { type: string, formerly: heir, default: "", description: The failover target; empty for the best reader }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: instance

@@ -1,8 +1,8 @@
 block: db-backup-window
-title: To which times a database can be restored
+title: Read the time range to which a database can be restored
 parameters:
   database: { type: string, description: Its identifier }
-  kind: { type: string, choices: [cluster, instance, table], description: What it identifies }
+  kind: { type: string, choices: [cluster, instance, table], description: The kind of database }
 steps:
   - id: cluster
     when: params.kind == "cluster"

@@ -3,7 +3,7 @@ title: Restore a database under another name
 summary: The copy stays, also after an undo.
 parameters:
   database: { type: string, description: Its identifier }
-  kind: { type: string, choices: [cluster, instance, table], description: What it identifies }
+  kind: { type: string, choices: [cluster, instance, table], description: The kind of database }
   name: { type: string, description: Of the copy }
   time: { type: timestamp, description: The point in time }
 steps:
@@ -24,7 +24,7 @@ steps:
     with: { service: dynamodb, operation: RestoreTableToPointInTime,
             params: { sourceTableName: "${params.database}", targetTableName: "${params.name}",
                       restoreDateTime: "${params.time}" } }
-    undo: { none: The copy stays until somebody deletes it. }
+    undo: { none: The copy stays until someone deletes it. }
   - id: active
     title: The new table is ready
     when: params.kind == "table"

@@ -12,7 +12,7 @@ cases:
   - name: a cluster is restored, checked and switched
     params: { probeSchema: shop }
     answers: { postgres: { ok: true } }
-    people:
+    responders:
       - { at: copy, by: hanako, approve: true }
       - { at: checked, by: jiro, answer: {} }
       - { at: switch, by: hanako, approve: true }
@@ -26,7 +26,7 @@ cases:
     answers:
       instance: { dbInstances: [ { engine: mysql, endpoint: { port: 3306 }, backupRetentionPeriod: 7, latestRestorableTime: now } ] }
       mysql: { error: denied }
-    people:
+    responders:
       - { at: copy, by: hanako, approve: true }
       - { at: checked, by: jiro, answer: {} }
       - { at: switch, by: hanako, approve: true }
@@ -37,7 +37,7 @@ cases:
   - name: so does a cluster
     params: { probeSchema: shop }
     answers: { postgres: { error: denied } }
-    people:
+    responders:
       - { at: copy, by: hanako, approve: true }
       - { at: checked, by: jiro, answer: {} }
       - { at: switch, by: hanako, approve: true }
@@ -45,12 +45,12 @@ cases:
       - { at: writable/postgres, by: taro, choose: undo, reason: no help }
       - { at: switchCluster/undo, by: taro, choose: retry }
     expect: { outcome: failed, undone: [switchCluster] }
-  - name: a table is restored, and switched by people
+  - name: a table is restored, and switched manually
     params: { kind: table }
     answers:
       table: { continuousBackupsDescription: { pointInTimeRecoveryDescription: { latestRestorableDateTime: now } } }
       active: { table: { tableStatus: ACTIVE } }
-    people: [ { at: copy, by: hanako, approve: true } ]
+    responders: [ { at: copy, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [copy/ofTable] }
   - name: a time before the backup is refused
     params: { time: "2025-12-01T00:00:00Z" }
@@ -58,7 +58,7 @@ cases:
   - name: without a backup it points to snapshots
     answers: { cluster: { dbClusters: [ {} ] } }
     expect: { outcome: handed-over, ran: [] }
-  - name: the backup goes while people think
+  - name: the backup goes before approval
     answers: { db-restorable/backup/cluster: [ { dbClusters: [ { latestRestorableTime: now } ] }, { dbClusters: [ {} ] } ] }
-    people: [ { at: copy, by: hanako, approve: true } ]
+    responders: [ { at: copy, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }

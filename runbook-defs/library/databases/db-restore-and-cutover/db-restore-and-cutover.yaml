@@ -3,58 +3,58 @@ title: Restore a database to a point in time, and switch to it
 category: databases
 owner: "@platform-sre"
 summary: >-
-  For RDS, Aurora and DynamoDB in the target's region. If a person agrees, it restores a copy beside the damaged
-  database. A person checks the data and stops the writers. After a second approval, the copy of RDS or Aurora takes over
-  name and endpoint; applications of DynamoDB are switched by hand. Nothing is deleted, so both cost money. Writes
-  after the point in time, deleted databases, DocumentDB and Neptune are left to a person.
+  For RDS, Aurora and DynamoDB in the target's region. After approval, it restores a copy next to the damaged database.
+  You check the data and stop the writers. After a second approval, an RDS or Aurora copy takes over the name and
+  endpoint; for DynamoDB you switch the applications yourself. Nothing is deleted, so you pay for both. Writes after the
+  restore time, deleted databases, DocumentDB and Neptune need manual work.
 symptoms:
   - rows or a table were deleted by mistake
   - data in the database is corrupt
   - bad migration needs a point-in-time restore from backup
 target: account
-max-duration: 24h                         # waits, holds and waiting for people do not count
+max-duration: 24h                         # waits, holds and waiting for responders do not count
 lock: database/${params.database}
 premise:                                  # checked again after approval; if false, the run ends
   - db-restorable: { database: "${params.database}", kind: "${params.kind}" }
 parameters:
-  database: { type: string, pattern: "[-A-Za-z0-9_.]{1,200}", description: Its identifier in RDS or the table's name }
-  kind: { type: string, default: cluster, choices: [cluster, instance, table], description: What it identifies }
-  time: { type: timestamp, optional: true, description: "Just before the damage. Without it, the latest state, damage included" }
-  probeSchema: { type: string, default: "", description: The database in which to try a write; empty tries none }
+  database: { type: string, pattern: "[-A-Za-z0-9_.]{1,200}", description: "The RDS identifier, or the name of the DynamoDB table" }
+  kind: { type: string, default: cluster, choices: [cluster, instance, table], description: The kind of database }
+  time: { type: timestamp, optional: true, description: "A time just before the damage. Without it, the latest state is restored, including the damage" }
+  probeSchema: { type: string, default: "", description: The database in which to test a write; empty skips the test }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
 
 steps:
-  # Look.
+  # Diagnose.
   - { id: backup, run: db-backup-window, with: { database: "${params.database}", kind: "${params.kind}" } }
   - when: "!steps.backup.exists"
     finish:
       outcome: handed-over
-      message: ${params.database} has no continuous backup. Look at its snapshots and at AWS Backup.
+      message: ${params.database} has no continuous backup. Check its snapshots and AWS Backup.
   - assert: '!(steps.backup.engine in ["docdb", "neptune"])'
-    message: ${params.database} is of ${steps.backup.engine}. Restore it in its own console.
+    message: ${params.database} uses the engine ${steps.backup.engine}. Restore it in its own console.
   - set:
       time: params.time.orValue(steps.backup.latest)
       stem: >-                            # RDS takes no two hyphens in a row
         (params.database.substring(0, min([size(params.database), 40])) + "-" + string(int(run.started))).replace("--", "-")
   - assert: vars.time >= steps.backup.earliest && vars.time <= steps.backup.latest
     message: >-
-      The backup reaches from ${steps.backup.earliest} to ${steps.backup.latest}, and ${vars.time} is outside of that.
-      Mind the time zone. For an earlier time, look at snapshots.
+      The backup covers ${steps.backup.earliest} to ${steps.backup.latest}, and ${vars.time} is outside of that. Check
+      the time zone. For an earlier time, check snapshots.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${params.database} (${steps.backup.engine}) can be restored to any time from ${steps.backup.earliest} to
-        ${steps.backup.latest}. It would restore a copy as of ${vars.time}, which lacks the writes of the
-        ${counted((run.started - vars.time).getMinutes(), "minute")} since. Look at when the damage began, and at who writes to it.
+        ${steps.backup.latest}. It would restore a copy as of ${vars.time}, which lacks the writes of the ${counted((run.started -
+        vars.time).getMinutes(), "minute")} since. Check when the damage began, and who writes to it.
 
   # Restore beside it. Applications notice nothing yet.
   - id: copy
     title: Restore ${vars.stem}-new
     gate: >-
       Restore ${params.database} as of ${vars.time} as ${vars.stem}-new? That can take hours, and the copy costs as much
-      as the original until you delete it. The original is not touched. Agree only if the damage came after that time.
+      as the original until you delete it. The original is not touched. Approve only if the damage came after that time.
     run: db-copy
     with: { database: "${params.database}", kind: "${params.kind}", name: "${vars.stem}-new", time: "${vars.time}" }
   - when: params.kind == "table"
@@ -70,17 +70,17 @@ steps:
         The copy answers at ${steps.copy.endpoint}. Settings that differ from the original:
         ${listed(steps.copy.differences, "none")}. Check it. If only some rows are needed, copy them back and abort this run.
       checklist:
-        - The copy has the data, and not the damage.
-        - Its passwords, which are those of that time, work for the applications.
+        - The copy has the data, without the damage.
+        - Its passwords, as of that time, work for the applications.
         - Everything that writes to the original is stopped.
       within: 12h
 
-  # Switch. An undo swaps the names back, on a person's order.
+  # Switch. An undo swaps the names back, when a responder orders it.
   - id: switch
     title: Give the copy the name ${params.database}
     gate: >-
-      Switch ${params.database} to the data of ${vars.time}? All connections break for some minutes. Later writes stay
-      behind in ${vars.stem}-old, as do its replicas and proxies. ${steps.checked.by} has checked the copy.
+      Switch ${params.database} to the data of ${vars.time}? All connections break for some minutes. Later writes remain
+      in ${vars.stem}-old, as do its replicas and proxies. ${steps.checked.by} has checked the copy.
     steps:
       - id: switchInstance
         title: Swap the names of the instances

@@ -1,6 +1,6 @@
 block: cache-scale-up
-title: Ask, and give a replication group of ElastiCache the next node size
-summary: Ends the run in a diagnosis, and where larger nodes would not help.
+title: Move an ElastiCache replication group to the next node size after approval
+summary: Ends the run in diagnose mode, and if larger nodes would not help.
 parameters:
   node: { type: string, description: One of its nodes }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -34,15 +34,15 @@ steps:
       outcome: handed-over
       message: >-
         ${params.node} (${steps.node.size}) uses ${int(steps.memory.max)} % of its memory. Next size:
-        ${listed(steps.sizes.next, "none")}. Larger nodes only help memory, since one core runs all commands. Look at the
-        slow log and at large keys, and add shards or replicas.
+        ${listed(steps.sizes.next, "none")}. Larger nodes only help memory, since one core runs all commands. Check the
+        slow log and large keys, and add shards or replicas.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         ${params.node} uses ${int(steps.memory.max)} % of its memory. It would change all nodes of ${steps.node.group} from
-        ${steps.node.size} to ${steps.sizes.next}. Look at keys without a time to live, and at the maxmemory-policy.
+        ${steps.node.size} to ${steps.sizes.next}. Check keys without a time to live, and the maxmemory-policy.
   - id: enlarge
     title: Change ${steps.node.group} to ${steps.sizes.next}
     gate: >-

@@ -24,18 +24,18 @@ cases:
       enlarged: { replicationGroups: [ { status: available, cacheNodeType: cache.r7g.xlarge } ] }
       alarm-fires/alarms: {}
       ok: { metricAlarms: [ { stateValue: OK } ] }
-    people: [ { at: cache/enlarge, by: hanako, approve: true }, { at: cache/enlarge, by: taro, approve: true } ]
+    responders: [ { at: cache/enlarge, by: hanako, approve: true }, { at: cache/enlarge, by: taro, approve: true } ]
     expect: { outcome: done, ran: [cache/enlarge], inputs: { cache/enlarge: { params: { cacheNodeType: cache.r7g.xlarge } } } }
   - name: diagnose says how full the cache is
     mode: diagnose
     params: { table: "", cacheNode: sessions-001 }
     expect: { outcome: done, ran: [], message: uses 97 % }
-  - name: a busy cache with room is left to people
+  - name: a busy cache with room is handed over
     params: { table: "", cacheNode: sessions-001 }
     answers: { memory: { max: 30 } }
     expect: { outcome: handed-over, ran: [] }
   - name: the writes of a table are doubled, until an undo
-    people:
+    responders:
       - { at: table/raise, by: hanako, approve: true }
       - { at: table/raise, by: taro, approve: true }
       - { at: table/raisedUnits, by: taro, choose: undo, reason: no help }
@@ -45,14 +45,14 @@ cases:
         table/fixed/ofTable/undo/tableBack: { params: { provisionedThroughput: { writeCapacityUnits: 50 } } }
   - name: so are those of an index
     params: { index: by-day }
-    people:
+    responders:
       - { at: table/raise, by: hanako, approve: true }
       - { at: table/raise, by: taro, approve: true }
       - { at: table/raisedUnits, by: taro, choose: undo, reason: no help }
     expect: { undone: [table/fixed/ofIndex] }
   - name: under auto scaling the minimum is raised
     answers: { scaling: { scalableTargets: [ { minCapacity: 5, maxCapacity: 50 } ] } }
-    people:
+    responders:
       - { at: table/raise, by: hanako, approve: true }
       - { at: table/raisedUnits, by: taro, choose: undo, reason: no help }
     expect:
@@ -65,10 +65,10 @@ cases:
   - name: a calm table points to its indexes
     answers: { writes: {} }
     expect: { outcome: no-action, message: by-day }
-  - name: the alarm ends while people think
+  - name: the alarm ends before approval
     params: { alarm: throttles }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: table/raise, by: hanako, approve: true }, { at: table/raise, by: taro, approve: true } ]
+    responders: [ { at: table/raise, by: hanako, approve: true }, { at: table/raise, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names table and index
     alert: { source: cloudwatch, name: throttles, account: "111122223333",

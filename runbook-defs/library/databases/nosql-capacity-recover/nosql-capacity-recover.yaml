@@ -3,9 +3,10 @@ title: Give a throttled DynamoDB table or a full cache more capacity
 category: databases
 owner: "@platform-sre"
 summary: >-
-  Makes one change if people agree, which stays and costs more: it doubles the reads or the writes of a table or index,
-  or gives the nodes of an ElastiCache replication group the next size. It says where more capacity would not help,
-  as with a hot key. Tables on demand, Memcached, serverless caches, shards and going back down are left to a person.
+  Makes one change after approval, which stays and costs more: it doubles the read or write capacity of a table or
+  index, or moves the nodes of an ElastiCache replication group to the next size. It reports when more capacity would
+  not help, for example with a hot key. On-demand tables, Memcached, serverless caches, shards and scaling back down
+  need manual work.
 symptoms:
   - DynamoDB is throttled
   - ProvisionedThroughputExceededException
@@ -17,9 +18,9 @@ premise:                                  # checked again after approval; if fal
 parameters:
   table: { type: string, default: "", max: 255, description: The DynamoDB table }
   index: { type: string, default: "", max: 255, description: Its global secondary index if that is throttled }
-  maxUnits: { type: int, default: 10000, min: 1, max: 80000, description: The most capacity units that it may set }
+  maxUnits: { type: int, default: 10000, min: 1, max: 80000, description: The maximum capacity units that it may set }
   cacheNode: { type: string, default: "", max: 63, description: "Or a node of ElastiCache, such as sessions-001" }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: cloudwatch
@@ -40,14 +41,14 @@ triggers:
 
 steps:
   - assert: (params.table == "") != (params.cacheNode == "")
-    message: Give either "table" or "cacheNode".
+    message: Specify either "table" or "cacheNode".
   - id: table
-    title: Look at the table, ask, and double its capacity
+    title: Check the table, and double its capacity after approval
     when: params.table != ""
     run: table-capacity-double
     with: { table: "${params.table}", index: "${params.index}", maxUnits: "${params.maxUnits}", region: "${params.region}" }
   - id: cache
-    title: Look at the cache, ask, and give it larger nodes
+    title: Check the cache, and scale up its nodes after approval
     when: params.cacheNode != ""
     run: cache-scale-up
     with: { node: "${params.cacheNode}", region: "${params.region}" }
@@ -55,4 +56,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.table}${params.cacheNode} has more capacity. Put that into its code, or lower it after a calm day.
+        ${params.table}${params.cacheNode} has more capacity. Make the same change in its source code, or lower it after
+        a quiet day.

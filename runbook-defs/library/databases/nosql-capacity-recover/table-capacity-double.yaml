@@ -1,10 +1,10 @@
 block: table-capacity-double
-title: Ask, and double the reads or writes of a table or index
-summary: Ends the run in a diagnosis, and where more capacity would not help.
+title: Double the read or write capacity of a table or index after approval
+summary: Ends the run in diagnose mode, and if more capacity would not help.
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }
-  maxUnits: { type: int, description: The most that it may set }
+  maxUnits: { type: int, description: The maximum that it may set }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - { id: load, run: table-throttles,
@@ -24,10 +24,10 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. ${steps.load.hot
-        ? "One partition is hot, so more capacity would not help. Find the key with Contributor Insights, and cache or spread it"
-        : vars.units == 0 ? "It is on demand. Look at its maximum throughput, its warm throughput and the quota of the account"
-        : "It has as many units as maxUnits allows. Raise that, or slow the callers down"}.
+        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. ${steps.load.hot ? "One partition is hot,
+        so more capacity would not help. Find the key with Contributor Insights, and cache or spread it" : vars.units == 0 ? "It
+        is on demand. Check its maximum throughput, its warm throughput and the quota of the account" : "It has as many units as
+        maxUnits allows. Raise that, or slow the callers down"}.
   - id: scaling
     action: aws.call
     with: { service: application-autoscaling, operation: DescribeScalableTargets, region: "${params.region}",
@@ -39,17 +39,17 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${steps.load.count} ${steps.load.side == "Read" ? "reads" : "writes"} of ${vars.name} were throttled in 15 minutes,
-        and not by one hot key. It would raise its ${counted(vars.units, "unit")} to ${vars.raised}. Look at who sends more than
+        ${steps.load.count} ${steps.load.side == "Read" ? "reads" : "writes"} of ${vars.name} were throttled in 15 minutes, and
+        not by one hot key. It would raise its ${counted(vars.units, "unit")} to ${vars.raised}. Check who sends more than
         usual, and whether they retry without a pause.
   - id: raise
     title: Raise ${vars.name} to ${counted(vars.raised, "unit")}
     gate: >-
-      Give ${vars.name} ${counted(vars.raised, "unit")} for ${steps.load.side == "Read" ? "reads" : "writes"} in place of ${vars.units}?
-      Their cost grows alike, and DynamoDB lets you lower them only some times a day.
+      Give ${vars.name} ${counted(vars.raised, "unit")} for ${steps.load.side == "Read" ? "reads" : "writes"} instead of ${vars.units}?
+      The cost rises in proportion, and DynamoDB lets you lower them only a few times a day.
     lock: table/${params.table}
     steps:
-      - id: scaled                        # auto scaling would take back what is set on the table itself
+      - id: scaled                        # auto scaling would revert what is set on the table itself
         title: Raise the minimum of its auto scaling
         when: size(steps.scaling.range) > 0
         action: aws.call
@@ -72,7 +72,7 @@ steps:
                 from: ["${steps.load.reads}", "${steps.load.writes}"],
                 to: '${steps.load.side == "Read" ? [vars.raised, steps.load.writes] : [steps.load.reads, vars.raised]}' }
   - id: raisedUnits
-    title: The units are there
+    title: The new capacity is active
     action: aws.call
     with: { service: dynamodb, operation: DescribeTable, region: "${params.region}",
             params: { tableName: "${params.table}" } }

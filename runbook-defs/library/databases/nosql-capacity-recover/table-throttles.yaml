@@ -1,5 +1,5 @@
 block: table-throttles
-title: How a table or index is throttled, and what it has
+title: Read the throttling and capacity of a table or index
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }

@@ -1,6 +1,6 @@
 block: search-domain-grow
-title: Ask, and give a domain of OpenSearch more disk
-summary: Ends the run in a diagnosis, and where disks are not the cause.
+title: Add storage to an OpenSearch domain after approval
+summary: Ends the run in diagnose mode, and if storage is not the cause.
 parameters:
   name: { type: string, description: Of the domain }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -27,8 +27,8 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        ${params.name} is ${steps.health.colour}, with ${counted(steps.health.unassigned, "shard")} unassigned. Its disks are not known to be
-        short, or are not EBS. Look at _cluster/allocation/explain and at JVM memory. Restore a red index from a snapshot.
+        ${params.name} is ${steps.health.colour}, with ${counted(steps.health.unassigned, "shard")} unassigned. Its disks are not known to
+        be short, or are not EBS. Check _cluster/allocation/explain and JVM memory. Restore a red index from a snapshot.
   - assert: "!steps.settings.busy"
     message: ${params.name} is being changed already. Wait for the end of that.
   - id: finding
@@ -37,11 +37,11 @@ steps:
       outcome: done
       message: >-
         ${params.name} is ${steps.health.colour}, and its fullest node has ${vars.left} of ${steps.settings.gib} GiB free. It would
-        give each node ${vars.gib} GiB. Look at old indexes that can go, and at shards of uneven size.
+        give each node ${vars.gib} GiB. Check old indexes that can go, and shards of uneven size.
   - id: grow
     title: Give each node ${vars.gib} GiB
     gate: >-
-      Give each node of ${params.name} ${vars.gib} GiB in place of ${steps.settings.gib}? That costs more, and AWS may move all
+      Give each node of ${params.name} ${vars.gib} GiB instead of ${steps.settings.gib}? That costs more, and AWS may move all
       data to new nodes, which takes hours and adds load.
     action: aws.call
     with: { service: opensearch, operation: UpdateDomainConfig, region: "${params.region}",

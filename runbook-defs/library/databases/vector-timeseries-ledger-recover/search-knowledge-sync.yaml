@@ -1,6 +1,6 @@
 block: search-knowledge-sync
-title: Ask, and have a knowledge base of Bedrock read its documents anew
-summary: Vectors are made from the documents, so those are their backup. Ends the run in a diagnosis.
+title: Resync a Bedrock knowledge base after approval
+summary: The vectors are generated from the documents, so the documents are their backup. Ends the run in diagnose mode.
 parameters:
   id: { type: string, description: Of the knowledge base }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -13,7 +13,7 @@ steps:
     keep: { status: result.knowledgeBase.status, reasons: result.knowledgeBase.failureReasons }
   - assert: steps.knowledge.status == "ACTIVE"
     message: >-
-      ${params.id} is ${steps.knowledge.status} (${listed(steps.knowledge.reasons, "AWS gives no reason")}). Look at its
+      ${params.id} is ${steps.knowledge.status} (${listed(steps.knowledge.reasons, "AWS gives no reason")}). Check its
       role and its vector store.
   - id: sources
     action: aws.call
@@ -28,7 +28,7 @@ steps:
       outcome: done
       message: >-
         ${params.id} is active. It would sync ${steps.sources.names.join(", ")}, which reads what is new, changed or has failed.
-        Look at whether the documents are intact. If the index itself was lost, make the data sources anew.
+        Check whether the documents are intact. If the index itself was lost, recreate the data sources.
   - id: each
     title: Sync each data source
     gate: >-
@@ -42,7 +42,7 @@ steps:
         with: { service: bedrock-agent, operation: StartIngestionJob, region: "${params.region}",
                 params: { knowledgeBaseId: "${params.id}", dataSourceId: "${source}" } }
         keep: { job: result.ingestionJob.ingestionJobId }
-        undo: { none: The vectors follow the documents. }
+        undo: { none: The vectors are generated from the documents. }
       - id: synced
         action: aws.call
         with: { service: bedrock-agent, operation: GetIngestionJob, region: "${params.region}",
@@ -54,6 +54,6 @@ steps:
         within: 6h
       - assert: steps.synced.status == "COMPLETE" && steps.synced.failed == 0
         message: >-
-          The sync of ${source} is ${steps.synced.status}, and ${counted(steps.synced.failed, "document has", "documents have")} failed. Look at its
-          warnings.
+          The sync of ${source} is ${steps.synced.status}, and ${counted(steps.synced.failed, "document has", "documents have")} failed.
+          Check its warnings.
         on-failure: hold

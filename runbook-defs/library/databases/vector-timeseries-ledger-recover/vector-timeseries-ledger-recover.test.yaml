@@ -16,19 +16,19 @@ cases:
   - name: a full domain gets more disk
     params: { alarm: full }
     answers: { alarm-fires/alarms: {}, ok: { metricAlarms: [ { stateValue: OK } ] } }
-    people: [ { at: domain/grow, by: hanako, approve: true }, { at: domain/grow, by: taro, approve: true } ]
+    responders: [ { at: domain/grow, by: hanako, approve: true }, { at: domain/grow, by: taro, approve: true } ]
     expect: { outcome: done, ran: [domain/grow], inputs: { domain/grow: { params: { ebsOptions: { volumeSize: 150 } } } } }
-  - name: a domain with room is left to people
+  - name: a domain with room is handed over
     answers: { free: { found: true, value: 51200 } }
     expect: { outcome: handed-over, ran: [] }
   - name: diagnose names the data sources
     mode: diagnose
     params: { store: knowledge-base, name: KNOWLEDGE1 }
     expect: { outcome: done, ran: [], message: would sync manuals }
-  - name: documents that fail hold the run, and nothing is taken back
+  - name: documents that fail hold the run, and nothing is rolled back
     params: { store: knowledge-base, name: KNOWLEDGE1 }
     answers: { synced: { ingestionJob: { status: COMPLETE, statistics: { numberOfDocumentsFailed: 2 } } } }
-    people:
+    responders:
       - { at: base/each, by: hanako, approve: true }
       - { at: base/each.0/assert-3, by: taro, choose: undo, reason: no help }
     expect: { outcome: failed, ran: [base/each.0/sync], undone: [] }
@@ -42,10 +42,10 @@ cases:
   - name: LiveAnalytics is closed
     params: { store: liveanalytics }
     expect: { outcome: handed-over, message: no new customers }
-  - name: the alarm ends while people think
+  - name: the alarm ends before approval
     params: { alarm: full }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: domain/grow, by: hanako, approve: true }, { at: domain/grow, by: taro, approve: true } ]
+    responders: [ { at: domain/grow, by: hanako, approve: true }, { at: domain/grow, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names the domain
     alert: { source: cloudwatch, name: full, account: "111122223333",

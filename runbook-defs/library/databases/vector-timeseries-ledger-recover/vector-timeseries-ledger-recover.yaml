@@ -1,27 +1,27 @@
 runbook: vector-timeseries-ledger-recover
-title: Recover a store of vectors or time series
+title: Recover a vector or time series store
 category: databases
 owner: "@platform-sre"
 summary: >-
-  If people agree, it gives a full domain of OpenSearch half as much disk again, or has a knowledge base of Bedrock read
-  its documents anew. Both stay. Of Timestream for InfluxDB it only says the state. QLDB has ended, and Timestream for
-  LiveAnalytics takes no new customers: for those it says where to go. Red indexes, snapshots, the capacity of
-  OpenSearch Serverless and the quality of answers are left to a person.
+  After approval, it adds 50 % more storage to a full OpenSearch domain, or resyncs the documents of a Bedrock knowledge
+  base. Neither is undone. For Timestream for InfluxDB it only reports the state. QLDB has been discontinued, and
+  Timestream for LiveAnalytics takes no new customers: for those it suggests where to migrate. Red indexes, snapshots,
+  OpenSearch Serverless capacity and the quality of answers need manual work.
 symptoms:
   - OpenSearch is red or blocks writes
   - Bedrock knowledge base or vector search misses documents
   - Timestream or InfluxDB fails
   - QLDB ledger is gone
 target: account
-max-duration: 6h                          # waits, holds and waiting for people do not count
+max-duration: 6h                          # waits, holds and waiting for responders do not count
 lock: store/${params.store}/${params.name}
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
-  name: { type: string, max: 100, description: Name of the domain; else the id }
+  name: { type: string, max: 100, description: "The name of the domain, or the id of any other store" }
   store: { type: string, default: opensearch, choices: [opensearch, knowledge-base, influxdb, liveanalytics, qldb],
-           description: What it names }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+           description: The kind of resource }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: cloudwatch
@@ -44,8 +44,8 @@ steps:
     finish:
       outcome: handed-over
       message: >-
-        Timestream for LiveAnalytics has taken no new customers since 2025-06-20. Look at rejected records and at the retention
-        of the memory store, restore from AWS Backup, and plan a move to Timestream for InfluxDB.
+        Timestream for LiveAnalytics has taken no new customers since 2025-06-20. Check rejected records and the retention of
+        the memory store, restore from AWS Backup, and plan a move to Timestream for InfluxDB.
   - when: params.store == "influxdb"
     steps:
       - id: influx
@@ -56,9 +56,9 @@ steps:
           outcome: handed-over
           message: >-
             ${steps.influx.name} is ${steps.influx.status} (${steps.influx.dbInstanceType}, ${steps.influx.allocatedStorage} GiB,
-            ${steps.influx.deploymentType}). Look at its disk, memory and number of series. Reboot, enlarge or restore it by hand.
+            ${steps.influx.deploymentType}). Check its disk, memory and number of series. Reboot, enlarge or restore it manually.
 
-  # Each of these two has its finding and its question.
+  # Each of these two has its own finding and approval.
   - id: domain
     when: params.store == "opensearch"
     run: search-domain-grow
@@ -69,4 +69,4 @@ steps:
     with: { id: "${params.name}", region: "${params.region}" }
   - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}", region: "${params.region}" } }
   - finish: { outcome: done,
-              message: "${params.name} is changed as agreed. Try a write, and some searches whose answers you know." }
+              message: "${params.name} was changed as approved. Try a write, and some searches whose answers you know." }

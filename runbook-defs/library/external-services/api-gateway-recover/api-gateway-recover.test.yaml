@@ -15,14 +15,14 @@ cases:
     expect: { outcome: done, ran: [], message: change the deployment from d3 to d2 }
   - name: a canary loses its traffic first
     answers: { stages: { item: [ { stageName: prod, deploymentId: d3, canarySettings: { percentTraffic: 50 } } ] } }
-    people: [ { at: change, by: hanako, approve: true } ]
+    responders: [ { at: change, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [change]
       inputs: { change: { params: { patchOperations: [ { op: replace, path: /canarySettings/percentTraffic, value: "0.0" } ] } } }
   - name: a limit that is reached is doubled, until an undo
     answers: { errors: {}, refusals: { average: 0.3 }, answers: { error: denied } }
-    people: [ { at: change, by: hanako, approve: true }, { at: answers, by: taro, choose: undo, reason: no help } ]
+    responders: [ { at: change, by: hanako, approve: true }, { at: answers, by: taro, choose: undo, reason: no help } ]
     expect:
       inputs:
         change: { params: { patchOperations: [ { op: replace, path: /*/*/throttling/rateLimit, value: "200.0" } ] } }
@@ -31,10 +31,10 @@ cases:
     params: { stage: prod }
     answers: { stages: { item: [ { stageName: prod, deploymentId: d3 }, { stageName: test, deploymentId: d2 } ] } }
     expect: { outcome: handed-over, ran: [] }
-  - name: the alarm ends while people think
+  - name: the alarm ends before approval
     params: { alarm: errors }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: change, by: hanako, approve: true } ]
+    responders: [ { at: change, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names API and stage
     alert: { source: cloudwatch, name: errors, account: "111122223333",

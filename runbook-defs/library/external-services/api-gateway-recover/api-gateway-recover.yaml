@@ -3,15 +3,15 @@ title: Recover a stage of API Gateway that fails or throttles
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  For REST APIs. Makes one change if a person agrees, and leaves it in place: takes the traffic off a canary, goes back
-  from a deployment of the last day, or doubles a rate limit that the stage has reached. Then it watches real requests.
-  HTTP and WebSocket APIs, back ends, authorizers, usage plans and certificates are left to a person.
+  For REST APIs. Makes one change after approval and leaves it in place: it takes traffic off a canary, rolls back a
+  deployment from the last day, or doubles a rate limit that the stage has reached. Then it watches real requests. HTTP
+  and WebSocket APIs, back ends, authorizers, usage plans and certificates need manual work.
 symptoms:
   - API Gateway answers 500, 502 or 504
   - API fails since its stage was deployed
   - clients get 429 Too Many Requests
 target: account
-max-duration: 45m                         # waits, holds and waiting for people do not count
+max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: api/${params.api}/${params.stage}
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
@@ -21,7 +21,7 @@ parameters:
   toDeployment: { type: string, optional: true, pattern: "[a-z0-9]{1,20}", description: A deployment that is known to work }
   normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
   steady: { type: duration, default: 10m, min: 5s, max: 15m, description: How long requests must succeed at the end }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: cloudwatch
@@ -48,8 +48,8 @@ decide:
       outcome: handed-over
       message: >-
         ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx.
-        No remedy fits. For 5xx look at the back end (lambda-failure-recover) and the VPC link, or give toDeployment: it is
-        only guessed for a fresh deployment of an API with one stage. For 4xx look at authorizers, usage plans and WAF.
+        No fix applies. For 5xx check the back end (lambda-failure-recover) and the VPC link, or give toDeployment: it is only
+        guessed for a fresh deployment of an API with one stage. For 4xx check authorizers, usage plans and WAF.
   - set:
       what: >-
         {"/canarySettings/percentTraffic": {"en": "the percentage for the canary", "ja": "カナリアへの振り分け率"},
@@ -62,7 +62,7 @@ decide:
       message: >-
         ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx,
         at up to ${counted(int(steps.api.rate), "request")} a second. It would change ${vars.what.en} from ${vars.remedy[1]} to
-        ${vars.remedy[2]}. Look at the access log, and at the back end.
+        ${vars.remedy[2]}. Check the access log, and the back end.
 
 act:
   - id: change
@@ -95,4 +95,4 @@ verify:
     every: ${min([params.steady, duration("1m")])}
   - finish:
       outcome: done
-      message: ${params.api}/${steps.api.stage} works. Put the change into its code, or the next deployment takes it back.
+      message: ${params.api}/${steps.api.stage} works. Make the same change in its source code, or the next deployment reverts it.

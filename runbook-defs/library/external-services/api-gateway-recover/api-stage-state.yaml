@@ -1,5 +1,5 @@
 block: api-stage-state
-title: What a stage of a REST API runs, and how it answers
+title: Read the deployment and response rates of a REST API stage
 parameters:
   api: { type: string, description: Name or id }
   stage: { type: string, description: Empty for the only one }

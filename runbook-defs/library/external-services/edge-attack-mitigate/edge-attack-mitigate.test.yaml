@@ -17,9 +17,9 @@ given:
 cases:
   - name: diagnose names the heavy address, and no private one
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "lets through: 198.51.100.7. Paths asked most: /login." }
+    expect: { outcome: done, ran: [], message: "lets through: 198.51.100.7. Most requested paths: /login." }
   - name: it is blocked for a day, and what others added stays
-    people: [ { at: mitigate, by: hanako, approve: true } ]
+    responders: [ { at: mitigate, by: hanako, approve: true } ]
     expect:
       outcome: done
       ran: [add]
@@ -28,18 +28,18 @@ cases:
         release/remove: { params: { addresses: [192.0.2.1/32, 192.0.2.2/32], lockToken: t3 } }
   - name: an undo lets it in at once
     answers: { inSet: { error: denied } }
-    people: [ { at: mitigate, by: hanako, approve: true }, { at: inSet, by: taro, choose: undo, reason: no help } ]
+    responders: [ { at: mitigate, by: hanako, approve: true }, { at: inSet, by: taro, choose: undo, reason: no help } ]
     expect: { outcome: failed, within: 1h, finally: [release/latest, release/remove] }
   - name: a partner is spared
     params: { spare: [198.51.100.7] }
     expect: { outcome: handed-over, ran: [], message: rate rule }
   - name: a set that no rule uses would block nothing
     params: { ipSet: other }
-    expect: { outcome: handed-over, ran: [], message: Make the set }
-  - name: the flood ends while people think
+    expect: { outcome: handed-over, ran: [], message: Create the set }
+  - name: the flood ends before approval
     params: { alarm: flood }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: mitigate, by: hanako, approve: true } ]
+    responders: [ { at: mitigate, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names the web ACL
     alert: { source: cloudwatch, name: flood, account: "111122223333",

@@ -3,9 +3,10 @@ title: Block the addresses that flood a site
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  Finds the IPv4 addresses that send a large share of what a web ACL of AWS WAF lets through. If a person agrees, it puts
-  them into an IP set for a day, and then takes them out again. The web ACL needs a rule that blocks that set; it never
-  changes rules. Floods from many addresses, rate rules, challenges, Shield and scaling the origin are left to a person.
+  Finds the IPv4 addresses that send a large share of the requests that an AWS WAF web ACL allows. After approval, it
+  adds them to an IP set for a day and then removes them. The web ACL needs a rule that blocks that set; the runbook
+  never changes rules. Floods from many addresses, rate rules, challenges, Shield and scaling the origin need manual
+  work.
 symptoms:
   - DDoS attack
   - flood of requests from a few IP addresses
@@ -19,10 +20,10 @@ parameters:
            description: CLOUDFRONT needs the region us-east-1 }
   ipSet: { type: string, default: tasuki-block, max: 128, description: The IP set that a rule of it blocks }
   share: { type: int, default: 5, min: 2, max: 100,
-           description: The percentage of requests from which an address is blocked }
+           description: Block an address that sends at least this percentage of the requests }
   spare: { type: list, of: string, default: [], description: Addresses that are never blocked (partners or your CDN) }
   keepFor: { type: duration, default: 24h, min: 5s, max: 7d, description: How long they stay blocked }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: cloudwatch                    # the metrics of CloudFront's web ACLs have no Region
@@ -39,7 +40,7 @@ triggers:
     start: propose
 
 steps:
-  # Look.
+  # Diagnose.
   - id: traffic
     run: waf-traffic
     with: { webAcl: "${params.webAcl}", scope: "${params.scope}", ipSet: "${params.ipSet}", share: "${params.share}",
@@ -52,24 +53,24 @@ steps:
       outcome: handed-over
       message: >-
         Of ${counted(steps.traffic.sampled, "sampled request")} that ${steps.traffic.name} let through, no address that may be blocked sent
-        ${params.share} % and 20 at least. Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. Against many
+        ${params.share} % and at least 20 requests. Most requested paths: ${listed(steps.traffic.paths, "none stands out")}. Against many
         addresses add a rate rule or a challenge, first as Count. With Shield Advanced, call its response team.
   - when: steps.traffic.setId == ""
     finish:
       outcome: handed-over
       message: >-
         ${params.share} % or more come from each of ${vars.sources.join(", ")}, but no rule of ${steps.traffic.name} blocks an IP set
-        ${params.ipSet}. Make the set (IPv4) and a first rule that blocks it, and start again.
+        ${params.ipSet}. Create the set (IPv4) and a first rule that blocks it, and start again.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Addresses that send ${params.share} % or more of what ${steps.traffic.name} lets through: ${vars.sources.join(", ")}.
-        Paths asked most: ${listed(steps.traffic.paths, "none stands out")}. It would block them for
-        ${counted(params.keepFor.getHours(), "hour")}. Look at whose they are: a partner, a CDN or a mobile carrier belongs in "spare".
+        Addresses that send ${params.share} % or more of what ${steps.traffic.name} lets through: ${vars.sources.join(", ")}. Most
+        requested paths: ${listed(steps.traffic.paths, "none stands out")}. It would block them for
+        ${counted(params.keepFor.getHours(), "hour")}. Check who owns them: a partner, a CDN or a mobile carrier belongs in "spare".
 
-  # One question covers the block and its end. Other runs may add to the set meanwhile.
+  # One approval covers the block and its end. Other runs may add to the set meanwhile.
   - id: before
     action: aws.call
     with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
@@ -82,17 +83,18 @@ steps:
     title: Block the addresses for a while
     gate: >-
       Block ${vars.added.join(", ")} for ${counted(params.keepFor.getHours(), "hour")}, wherever ${params.ipSet} is used?
-      Everybody behind these addresses is locked out, customers too, if the rule of that set blocks and does not only count.
+      Everyone behind these addresses is locked out, including customers, if the rule of that set blocks and does not only
+      count.
     lock: address/${vars.added[0]}
     steps:
-      - id: add                           # WAF refuses if somebody has changed the set since it was read
+      - id: add                           # WAF refuses if someone has changed the set since it was read
         title: Add them to ${params.ipSet}
         action: aws.call
         with: { service: wafv2, operation: UpdateIPSet, region: "${params.region}",
                 params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}",
                           addresses: "${steps.before.ipSet.addresses + vars.added}", lockToken: "${steps.before.lockToken}",
                           description: "${optional.ofNonZeroValue(steps.before.ipSet.description)}" } }
-        undo: { none: They are taken out however the run ends. }
+        undo: { none: They are removed however the run ends. }
       - id: inSet
         action: aws.call
         with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
@@ -108,4 +110,4 @@ steps:
                 region: "${params.region}" }
   - finish:
       outcome: done
-      message: ${vars.added.join(", ")} were blocked, and are let in again. A rate rule would stop the next flood by itself.
+      message: ${vars.added.join(", ")} were blocked, and are now allowed again. A rate rule would stop the next flood by itself.

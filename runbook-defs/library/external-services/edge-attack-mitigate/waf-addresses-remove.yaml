@@ -1,10 +1,10 @@
 block: waf-addresses-remove
-title: Take addresses out of an IP set of AWS WAF, and leave the others
+title: Remove addresses from an AWS WAF IP set, and keep the others
 parameters:
   name: { type: string, description: Name of the set }
   id: { type: string, description: Its id }
   scope: { type: string, description: REGIONAL or CLOUDFRONT }
-  addresses: { type: list, of: string, description: The networks to take out }
+  addresses: { type: list, of: string, description: The networks to remove }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: latest
@@ -20,4 +20,4 @@ steps:
                       addresses: "${steps.latest.ipSet.addresses.filter(cidr, !(cidr in params.addresses))}",
                       description: "${optional.ofNonZeroValue(steps.latest.ipSet.description)}",
                       lockToken: "${steps.latest.lockToken}" } }
-    undo: { none: They were let in before the run. }
+    undo: { none: They were allowed before the run. }

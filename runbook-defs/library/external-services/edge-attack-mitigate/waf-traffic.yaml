@@ -1,11 +1,11 @@
 block: waf-traffic
-title: Who sends what a web ACL lets through
+title: Find the sources of the requests that a web ACL allows
 summary: Reads 200 samples of the last 15 minutes, of requests that got the default action.
 parameters:
   webAcl: { type: string, description: Its name; empty for the only one }
   scope: { type: string, description: REGIONAL or CLOUDFRONT }
   ipSet: { type: string, description: The IP set that a rule should block }
-  share: { type: int, description: The percentage from which an address is named }
+  share: { type: int, description: List an address that sends at least this percentage }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: acls

@@ -18,11 +18,11 @@ cases:
     answers: { template: { spec: { template: { spec: { containers: [{}], volumes: [{ projected: { sources: [{ configMap: { name: pay } }] } }] } } } } }
     expect: { outcome: done, ran: [], message: "pay uses alpha, and beta answers" }
   - name: the key is set before the pods restart
-    people: [{ at: switch, by: hanako, approve: true }]
+    responders: [{ at: switch, by: hanako, approve: true }]
     expect: { outcome: done, ran: [point, restart], inputs: { point: { patch: { data: { PROVIDER: beta } } } }, message: to=alpha }
   - name: an undo sets the key back and restarts the pods again
     answers: { ready: { error: denied } }
-    people: [{ at: switch, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: beta refuses us }]
+    responders: [{ at: switch, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: beta refuses us }]
     expect: { inputs: { point/undo/pointBack: { patch: { data: { PROVIDER: alpha } } }, point/undo/restartBack: { name: pay } } }
   - name: a key that the Deployment does not read is not changed
     answers:
@@ -34,11 +34,11 @@ cases:
   - name: if both fail the fault may be ours
     answers: { other: { error: no such host, ok: false } }
     expect: { outcome: handed-over, ran: [], message: no such host }
-  - name: the provider comes back while people think
+  - name: the provider comes back before approval
     answers: { provider-still-down/health: [{}, { ok: true }] }
-    people: [{ at: switch, by: hanako, approve: true }]
+    responders: [{ at: switch, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: answers again }
-  - name: the other provider fails while people think
+  - name: the other provider fails before approval
     answers: { provider-answers/health: {} }
-    people: [{ at: switch, by: hanako, approve: true }, { at: switch, by: taro, choose: abort, reason: both are down }]
+    responders: [{ at: switch, by: hanako, approve: true }, { at: switch, by: taro, choose: abort, reason: both are down }]
     expect: { outcome: aborted, ran: [] }

@@ -3,10 +3,10 @@ title: Switch an application to its second provider
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  For a Deployment that takes its provider of payments, mail or the like from a key of a ConfigMap. If the other provider
-  answers and a person agrees, it sets the key and restarts the pods. The switch stays; to go back, start it again with the
-  old value. Switches in a Secret or a service for feature flags, the other provider's credentials and limits, and requests
-  that were under way are left to a person. Without a second provider, use third-party-outage-degrade.
+  For a Deployment that reads its provider of payments, mail or a similar service from a ConfigMap key. If the other
+  provider responds, it sets the key and restarts the pods after approval. The switch stays; to go back, start the runbook
+  again with the old value. Switches in a Secret or a feature flag service, the other provider's credentials and limits,
+  and requests that were in flight need manual work. Without a second provider, use third-party-outage-degrade.
 symptoms: [fail over to the backup provider, switch to the secondary payment or mail vendor, outage of a SaaS that has a fallback]
 target: cluster
 max-duration: 90m
@@ -22,7 +22,7 @@ parameters:
   key: { type: string, pattern: "[-._A-Za-z0-9]{1,253}", description: The key that names the provider }
   to: { type: string, min: 1, max: 200, description: Its value for the other provider }
   toUrl: { type: url, description: The health URL of the other provider }
-  fromUrl: { type: url, optional: true, description: That of the provider in use; if it answers nothing is switched }
+  fromUrl: { type: url, optional: true, description: "The health URL of the current provider; if it responds, nothing is switched" }
   paused: { type: bool, default: false, description: You have paused the GitOps tool or operator that manages the workload }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the pods must stay healthy }
 
@@ -62,18 +62,18 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${params.to} does not answer either (${steps.other.says}), so the fault may be ours. Look at DNS, NAT and egress rules.
+        ${params.to} does not answer either (${steps.other.says}), so the fault may be ours. Check DNS, NAT and egress rules.
         To hold the work back meanwhile, use third-party-outage-degrade.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.deployment} uses ${steps.before.value}, and ${params.to} answers. It would switch, and restart ${counted(steps.app.desired, "pod")}.
-        Look at whether the credentials and limits of ${params.to} suffice, and at who else reads ${params.configMap}.
+        ${params.deployment} uses ${steps.before.value}, and ${params.to} answers. It would switch, and restart ${counted(steps.app.desired,
+        "pod")}. Check whether the credentials and limits of ${params.to} suffice, and who else reads ${params.configMap}.
   - id: unmanaged
     assert: params.paused || !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])
-    message: ${steps.app.managedBy.tool} would set the key back. Switch at its source, or pause it and give "paused".
+    message: ${steps.app.managedBy.tool} would set the key back. Switch at its source, or pause it and specify "paused".
 
 act:
   - id: switch
@@ -112,5 +112,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${params.deployment} uses ${params.to}. No real request was tried: send one, and compare the records of both providers.
-        To go back, start this again with to=${steps.before.value}.
+        ${params.deployment} uses ${params.to}. No real request was tested: send one, and compare the records of both
+        providers. To go back, start this again with to=${steps.before.value}.

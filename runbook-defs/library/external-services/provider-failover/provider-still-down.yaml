@@ -5,7 +5,7 @@ parameters:
   configMap: { type: name, description: The ConfigMap with the switch }
   key: { type: string, description: The key that names the provider }
   to: { type: string, description: Its value for the other provider }
-  url: { type: string, description: The health URL of the provider in use; empty asks none }
+  url: { type: string, description: The health URL of the provider in use; empty skips the check }
 steps:
   - id: setting
     action: kubernetes.get

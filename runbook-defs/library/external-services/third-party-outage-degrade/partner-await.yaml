@@ -1,20 +1,20 @@
 block: partner-await
-title: Wait for the partner, with a fallback that a person switches on and off
+title: Wait for the partner, with a manual fallback
 summary: >-
-  Tasuki reaches no service of feature flags. The task is taken back when the partner is back, or when the run is undone.
-  After 48 hours the run waits for a person, and the fallback stays on.
+  Tasuki does not connect to feature flag services. A responder is asked to switch the fallback off when the partner is
+  back, or when the run is undone. After 48 hours the run is held, and the fallback stays on.
 parameters:
   url: { type: string, description: The partner's health URL }
-  task: { type: text, max: 500, description: What a person does meanwhile; empty for nothing }
+  task: { type: text, max: 500, description: The manual task for the outage; empty for none }
   steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
 steps:
   - steps:
       - id: degrade
-        title: A person switches the fallback on
+        title: Switch the fallback on manually
         when: params.task != ""
         action: people.task
         with: { text: "${params.task}", who: ["@owner"] }
-        undo: { none: It is switched off at the end in any case. }
+        undo: { none: It is always switched off at the end. }
       - id: back
         title: Wait for the partner
         action: http.probe
@@ -26,7 +26,7 @@ steps:
         within: 48h                       # then the run is held here, inside the group, so "finally" does not run yet
     finally:
       - id: restore
-        title: A person switches the fallback off
+        title: Switch the fallback off manually
         when: state.degrade == "done"
         action: people.task
         with: { text: "${params.task}", who: ["@owner"], takesBack: true }

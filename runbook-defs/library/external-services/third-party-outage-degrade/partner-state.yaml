@@ -1,5 +1,5 @@
 block: partner-state
-title: Read the dead letters, and ask the partner
+title: Read the dead letters, and check the partner's health
 parameters:
   deadLetters: { type: string, description: Name of the dead-letter queue }
   url: { type: string, description: The partner's health URL; empty for the queue's tag tasuki:partner-url }

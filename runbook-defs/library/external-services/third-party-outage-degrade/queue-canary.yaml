@@ -1,5 +1,5 @@
 block: queue-canary
-title: Ask, send a few dead letters back, and see whether they return
+title: Redrive a few dead letters after approval, and check whether they return
 summary: SQS cannot move a given number. So it moves one a second, and stops after ten seconds or when the run is undone.
 parameters:
   name: { type: string, description: Name of the dead-letter queue }
@@ -12,8 +12,8 @@ steps:
       - id: sample
         title: Send a sample of the dead letters
         gate: >-
-          Send about ten of the ${counted(steps.letters.messages, "message")} of ${params.name} again, one a second, as a trial?
-          The partner may have processed them already. The rest waits for another question.
+          Send about ten of the ${counted(steps.letters.messages, "message")} of ${params.name} again, one a second, as a test?
+          The partner may have processed them already. The rest need another approval.
         guards:
           - queue-may-redrive: { arn: "${steps.letters.arn}", url: "${params.url}" }
         steps:
@@ -22,7 +22,7 @@ steps:
             action: aws.call
             with: { service: sqs, operation: StartMessageMoveTask,
                     params: { sourceArn: "${steps.letters.arn}", maxNumberOfMessagesPerSecond: 1 } }
-            undo: { none: What was sent stays sent. The move is stopped in any case. }
+            undo: { none: Sent messages cannot be recalled. The move is always stopped. }
           - wait: 10s
         finally:
           - id: task
@@ -30,12 +30,12 @@ steps:
             with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.letters.arn}" } }
             keep: { handles: 'result.results.filter(t, t.status == "RUNNING" && t.maxNumberOfMessagesPerSecond == 1).map(t, t.taskHandle)' }
           - id: halt
-            title: Stop the trial
+            title: Stop the test redrive
             when: state.trickle != "not-run" && size(steps.task.handles) > 0
             action: aws.call
             with: { service: sqs, operation: CancelMessageMoveTask, params: { taskHandle: "${steps.task.handles[0]}" } }
       - id: halted
-        title: The trial has stopped
+        title: The test redrive has stopped
         action: aws.call                  # answers the latest task
         with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.letters.arn}" } }
         keep:
@@ -46,9 +46,9 @@ steps:
         within: 5m
       - id: some
         assert: steps.halted.sent > 0
-        message: The trial moved no message of ${params.name}. Look at the task's failure in SQS.
+        message: The test moved no message of ${params.name}. Check the task's failure in SQS.
         on-failure: hold
-      - id: stayAway                      # if they return, this is late, and the run waits for a person
+      - id: stayAway                      # if they return, this is late, and the run is held
         title: None of the ${counted(steps.halted.sent, "message")} returns
         action: aws.call
         with: { service: sqs, operation: GetQueueAttributes,

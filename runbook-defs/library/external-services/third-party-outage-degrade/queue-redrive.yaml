@@ -1,6 +1,6 @@
 block: queue-redrive
 title: Send dead letters back to their queue
-summary: Asks first. Holds the run if the move fails or messages come back. An undo stops the move; what was sent stays sent.
+summary: Needs approval. Holds the run if the move fails or messages come back. An undo stops the move; what was sent stays sent.
 parameters:
   name: { type: string, description: Name of the dead-letter queue }
   url: { type: string, description: The partner's health URL }
@@ -15,7 +15,7 @@ steps:
         title: Send the dead letters again
         gate: >-
           Send the ${counted(steps.dead.messages, "message")} of ${params.name} again, ${params.rate} a second? The partner may
-          have processed some of them already: agree only if duplicates do no harm.
+          have processed some of them already: approve only if duplicates do no harm.
         guards:
           - queue-may-redrive: { arn: "${steps.dead.arn}", url: "${params.url}" }
         action: aws.call

@@ -41,7 +41,7 @@ cases:
 
   - name: work is buffered and sent later, and a consumer that was off stays off
     answers: { canary/letters/read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "120", MessageRetentionPeriod: "60" } } }
-    people:
+    responders:
       - { at: buffer, by: hanako, approve: true }
       - { at: canary/sample, by: hanako, approve: true }
       - { at: canary/sample, by: taro, approve: true }
@@ -53,12 +53,12 @@ cases:
       message: set pay back to 96 hours, and the dead-letter queue to 96.
       inputs: { canary/halt: { params: { taskHandle: t0 } } }
 
-  - name: the rest is not sent if one message of the trial returns
+  - name: the rest is not sent if one message of the test redrive returns
     answers:
       answers: { ok: true }
       canary/letters/read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "120", MessageRetentionPeriod: "60" } }
       stayAway: { attributes: { ApproximateNumberOfMessages: "111" } }
-    people:
+    responders:
       - { at: canary/sample, by: hanako, approve: true }
       - { at: canary/sample, by: taro, approve: true }
       - { at: canary/stayAway, by: taro, choose: abort, reason: they fail again }
@@ -68,7 +68,7 @@ cases:
     answers:
       moved: { error: denied }
       running: { results: [{ status: RUNNING, taskHandle: t1 }] }
-    people:
+    responders:
       - { at: buffer, by: hanako, approve: true }
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
@@ -82,7 +82,7 @@ cases:
     answers:
       answers: { ok: true }
       queue-may-redrive/tasks: { results: [{ status: RUNNING }] }
-    people:
+    responders:
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
       - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
@@ -92,21 +92,21 @@ cases:
     answers:
       answers: { ok: true }
       queue-may-redrive/health: { ok: false }
-    people:
+    responders:
       - { at: redrive/move, by: hanako, approve: true }
       - { at: redrive/move, by: taro, approve: true }
       - { at: redrive/move, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
-  - name: the partner comes back while people think
+  - name: the partner comes back before approval
     answers:
       read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
       partner-work-left/latest/answers: [{ ok: false }, { ok: true }]
-    people:
+    responders:
       - { at: buffer, by: hanako, approve: true }
     expect: { outcome: no-action, message: "answers again", ran: [] }
 
-  - name: all is well
+  - name: all is healthy
     answers:
       answers: { ok: true }
       read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
@@ -117,9 +117,9 @@ cases:
     answers:
       answers: { reachable: false, error: timed out }
       control: { reachable: false }
-    expect: { outcome: handed-over, message: "seems to be ours", ran: [] }
+    expect: { outcome: handed-over, message: "seems to be on our side", ran: [] }
 
-  - name: other consumers are left to a person
+  - name: other consumers are handed over
     answers:
       consumers: {}
     expect: { outcome: handed-over, message: "expire after 96 hours", ran: [] }
@@ -136,11 +136,11 @@ cases:
     answers: { tags: {} }
     expect: { outcome: refused, ran: [], message: "no partner is known" }
 
-  - name: a person switches a flag for the outage, and is asked to switch it back
+  - name: a responder switches a flag for the outage, and is asked to switch it back
     params: { meanwhile: Turn the flag pay-later on }
     answers:
       read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "0", MessageRetentionPeriod: "345600" } }
-    people:
+    responders:
       - { at: buffer, by: hanako, approve: true }
       - { at: outage/degrade, by: jiro, answer: {} }
       - { at: outage/restore, by: jiro, answer: {} }
@@ -158,5 +158,5 @@ cases:
         {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {},
         {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {},
         { ok: true } ]
-    people: [{ at: buffer, by: hanako, approve: true }, { at: buffer, by: hanako, approve: true }]
+    responders: [{ at: buffer, by: hanako, approve: true }, { at: buffer, by: hanako, approve: true }]
     expect: { outcome: done, states: { start/each.0/switch: done } }

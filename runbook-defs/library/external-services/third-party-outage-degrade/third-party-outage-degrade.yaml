@@ -3,12 +3,12 @@ title: Buffer work while a partner is down, and send it afterwards
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  For an SQS queue whose Lambda consumers call a partner. Once a person agrees, keeps messages for 14 days, stops the
-  consumers, waits for the partner, and starts them again, asking anew if the approval has expired.
-  If 48 hours pass, all stays as it is and the run waits for a person.
-  Asking each time, it sends the dead letters back at a limited rate; of more than 20 it first sends about ten as a trial.
-  The longer retention stays, and messages still expire after 14 days. With "meanwhile" a person gets the task to switch a
-  feature flag or provider, and later to switch it back. A person also stops other consumers and contacts the partner.
+  For an SQS queue whose Lambda consumers call a partner. After approval, it sets the retention to 14 days, stops the
+  consumers, waits for the partner, and starts them again. It asks again if the approval has expired. After 48 hours the
+  run is held and nothing is reverted. With further approvals, it redrives the dead letters at a limited rate; if there
+  are more than 20, it first sends about ten as a test. The longer retention stays, and messages still expire after 14
+  days. With "meanwhile", a responder gets a task to switch a feature flag or provider, and later to switch it back. You
+  must stop other consumers and contact the partner yourself.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
 max-duration: 3d                          # asking the partner again and again counts as work
@@ -18,12 +18,12 @@ premise:                                  # checked again after approval; if fal
 parameters:
   deadLetters: { type: string, pattern: "[-\\w.]{1,80}", description: Name of the dead-letter queue }
   partnerUrl: { type: string, default: "", description: The partner's health URL; empty for the queue's tag tasuki:partner-url }
-  controlUrl: { type: url, optional: true, description: Another outside URL; if it fails too the fault is ours }
+  controlUrl: { type: url, optional: true, description: "Another external URL; if it fails too, the fault is on your side" }
   meanwhile: { type: text, default: "", max: 500, description: "A task for the outage, such as: Turn the flag pay-later on" }
   region: { type: string, default: "", max: 30, description: The region that the alarm came from }
   rate: { type: int, default: 10, min: 1, max: 500, description: Dead letters to send back each second }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long it must stay healthy }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute
   - source: cloudwatch
     when: >-
       alert.labels.namespace == "AWS/SQS" && alert.labels.metric == "ApproximateNumberOfMessagesVisible"
@@ -32,12 +32,12 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     with: { deadLetters: "${alert.labels.QueueName}", region: "${alert.region}" }
     start: propose
 
-preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - id: here
     assert: params.region in ["", target.region]
     message: The queue is in ${params.region}, and ${target.name} works in ${target.region}. Choose a target in that region.
   - id: partner
-    title: Read the dead letters, and ask the partner
+    title: Read the dead letters, and check the partner's health
     run: partner-state
     with: { deadLetters: "${params.deadLetters}", url: "${params.partnerUrl}" }
   - { id: control, when: params.controlUrl.hasValue(), action: http.probe, with: { url: "${params.controlUrl.value()}" } }
@@ -59,34 +59,37 @@ decide:
   - id: well
     when: steps.partner.up && steps.partner.messages == 0
     finish: { outcome: no-action, message: "The partner answers again, and ${params.deadLetters} is empty." }
-  - id: ours                              # waiting would not mend a wrong URL, a refusal or our own network
+  - id: ours                              # waiting would not fix a wrong URL, a refusal or our own network
     when: >-
       !steps.partner.up && (!steps.control.reachable.orValue(true)
       || steps.partner.status >= 300 && steps.partner.status < 500 && !(steps.partner.status in [408, 429]))
     finish:
       outcome: handed-over
-      message: The fault seems to be ours (${steps.partner.says}). Look at the URL, credentials, DNS, NAT and egress rules.
+      message: The fault seems to be on our side (${steps.partner.says}). Check the URL, credentials, DNS, NAT and egress rules.
   - id: byHand
     when: "!steps.partner.up && size(steps.consumers.running) == 0"
     finish:
       outcome: handed-over
       message: >-
         The partner is down (${steps.partner.says}), and no Lambda consumer of ${steps.sources.names[0]} runs. Stop other
-        consumers by hand. Messages expire after ${counted(steps.queue.retentionHours, "hour")}. Start this again once it is back.
+        consumers manually. Messages expire after ${counted(steps.queue.retentionHours, "hour")}. Start this again once it is
+        back.
   - id: findingBack
     when: run.mode == "diagnose" && steps.partner.up
     finish:
       outcome: done
       message: >-
         The partner answers, and ${params.deadLetters} holds ${counted(steps.partner.messages, "dead letter")}. It would send them
-        again, ${params.rate} a second. Look at the consumer's log: did they fail because of the partner?
+        again, ${params.rate} a second. Check the consumer's log: did they fail because of the partner?
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        The partner is down (${steps.partner.says}): ${counted(steps.partner.messages, "dead letter")}, and ${counted(steps.queue.messages, "message that expires", "messages that expire")} after ${counted(steps.queue.retentionHours, "hour")}. It would stop the consumers of ${steps.sources.names[0]} until the
-        partner is back. Look at its status page, open a ticket there, and see whether the queue also carries other work.
+        The partner is down (${steps.partner.says}): ${counted(steps.partner.messages, "dead letter")}, and ${counted(steps.queue.messages,
+        "message that expires", "messages that expire")} after ${counted(steps.queue.retentionHours, "hour")}. It would stop the consumers
+        of ${steps.sources.names[0]} until the partner is back. Check its status page, open a ticket there, and see whether the queue also
+        carries other work.
 
 protect:
   - id: before
@@ -100,10 +103,10 @@ act:
     title: Buffer the work until the partner is back
     when: "!steps.partner.up"
     gate: >-
-      The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them
-      again once it has answered for ${params.steady}? If this approval has expired by then, you are asked again first.
-      The retention of that queue and of ${params.deadLetters} is set to 14 days and stays so.
-      A message is lost only when it becomes 14 days old.
+      The partner is down (${steps.partner.says}). Stop the consumers of ${steps.sources.names[0]}, and start them again
+      once it has answered for ${params.steady}? If this approval has expired by then, you are asked again first. The
+      retention of that queue and of ${params.deadLetters} is permanently set to 14 days. A message is lost only when it
+      becomes 14 days old.
     steps:
       - id: queues
         foreach: { in: "[steps.queue.url, steps.partner.queueUrl]", as: url }
@@ -128,10 +131,10 @@ act:
         run: queue-consumers-switch
         with: { mappings: "${steps.consumers.running}", enabled: true }
   - id: canary
-    run: queue-canary                     # asks, if there are more than 20
+    run: queue-canary                     # needs approval if there are more than 20
     with: { name: "${params.deadLetters}", url: "${steps.partner.url}", steady: "${params.steady}" }
   - id: redrive
-    run: queue-redrive                    # asks again
+    run: queue-redrive                    # asks for approval again
     with: { name: "${params.deadLetters}", url: "${steps.partner.url}", rate: "${params.rate}", steady: "${params.steady}" }
   - id: drained
     finish:

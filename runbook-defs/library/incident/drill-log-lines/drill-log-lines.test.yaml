@@ -9,10 +9,10 @@ given:
 
 cases:
   - name: the lines are planted, and go even if no drill ends the run
-    people:
+    responders:
       - { at: logs, by: hanako, approve: true }
       - { at: logs, by: jiro, approve: true }
-    expect: { outcome: failed, message: by itself, ran: [stream, plant], undone: [stream] }
+    expect: { outcome: failed, message: stream itself, ran: [stream, plant], undone: [stream] }
 
   - name: a stream that is there already is left alone
     answers:

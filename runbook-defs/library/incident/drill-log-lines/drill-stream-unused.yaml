@@ -9,6 +9,6 @@ steps:
     with: { service: logs, operation: DescribeLogStreams,
             params: { logGroupName: "${params.group}", logStreamNamePrefix: "${params.stream}" } }
     keep: { there: "result.logStreams.exists(s, s.logStreamName == params.stream)" }
-  - id: unused                            # else the end of the drill would delete real logs
+  - id: unused                            # otherwise the end of the drill would delete real logs
     assert: "!steps.streams.there"
     message: ${params.group} has a stream ${params.stream} already. Name a new one.

@@ -26,10 +26,10 @@ cases:
           - { name: n1, unschedulable: true, cordonedBy: "node-replace:prod-a:1 x" }
           - { name: n9, unschedulable: true, cordonedBy: "node-replace:prod-a:12 x" }
       silences: { error: denied }
-    expect: { outcome: done, message: "Left behind: Node n1 cordon. Could not be looked for: alertmanager.silence", ran: [] }
+    expect: { outcome: done, message: "Cleanup items: Node n1 cordon. Could not be checked: alertmanager.silence", ran: [] }
 
-  - name: the commander fills in the report, todos get tickets, and it is closed
-    people:
+  - name: the incident commander fills in the report, action items get tickets, and it is closed
+    responders:
       - { at: report/facts, by: hanako, answer: { cause: A full disk, scope: Checkout for 40 minutes, prevention: "Alert on the disk\n" } }
     expect:
       outcome: done
@@ -46,10 +46,10 @@ cases:
       silences: { silences: [{ id: s1, run: r }] }
       pods: { items: [{ namespace: shop, name: web-1 }] }
       entry: { accessEntry: { createdAt: now-1h, type: STANDARD } }
-      incident: { obstacles: [Leftover l1] }
+      incident: { obstacles: [Cleanup item l1] }
     expect:
       outcome: refused
-      message: stays open. Leftover l1
+      message: stays open. Cleanup item l1
       ran: [found]
       inputs:
         found:
@@ -77,8 +77,8 @@ cases:
     expect:
       outcome: done
       message: >-
-        Left behind: Argo CD shop autosync paused, Node n1 out-of-service, Zonal shift apne1-az1 lb, EC2 i-1 isolation,
-        EC2 i-2 stopped, Lambda q Disabled, Bypass, Cap, Shift. Could not be looked for: nothing
+        Cleanup items: Argo CD shop autosync paused, Node n1 out-of-service, Zonal shift apne1-az1 lb, EC2 i-1 isolation,
+        EC2 i-2 stopped, Lambda q Disabled, Bypass, Cap, Shift. Could not be checked: nothing
 
   - name: an alert that fires again keeps it open
     answers:
@@ -90,12 +90,12 @@ cases:
       before: { phase: mitigating, commander: hanako }
     expect: { outcome: refused, message: is mitigating, ran: [] }
 
-  - name: an incident that somebody else has closed is left alone
+  - name: an incident that someone else has closed is left alone
     answers:
       incident-not-closed/incident: { phase: closed }
     expect: { outcome: no-action, ran: [] }
 
-  - name: it stays open when the commander stops at the form
-    people:
+  - name: it stays open when the incident commander stops at the form
+    responders:
       - { at: report/facts, by: hanako, choose: abort, reason: the cause is not known yet }
     expect: { outcome: aborted, ran: [found] }

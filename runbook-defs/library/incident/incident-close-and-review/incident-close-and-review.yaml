@@ -3,12 +3,12 @@ title: Close an incident, and begin its review
 category: incident
 owner: "@platform-sre"
 summary: >-
-  Start it in a resolved incident. Waits until that has been resolved for a while, checks that its service has no alert, and
-  looks for what was left behind, such as silences, cordons, quarantines, access, zonal shifts and bypasses. While any is
-  left, or a run, a debt or an outside report is open, it refuses.
-  Then it asks the commander for cause, scope and prevention, opens a ticket for each
-  todo, and closes the incident. Signing the report is left to a person. It looks at one cluster
-  and its account, and removes nothing.
+  Start it in a resolved incident. It waits until the incident has been resolved for a while, checks that its service has no
+  alerts, and searches for cleanup items such as silences, cordons, quarantines, temporary access, zonal shifts and
+  bypasses. It refuses to close while there is a cleanup item, an open run, a failed rollback or an open regulatory
+  notification. Then it asks the incident commander for the cause, scope and prevention, opens a ticket for each action
+  item, and closes the incident. You must sign the report yourself. It checks one cluster and its account, and removes
+  nothing.
 symptoms: [the incident is over, postmortem is due, what was left behind]
 target: cluster
 lock: incident/${run.incident}
@@ -25,7 +25,7 @@ preflight:
   - { id: before, title: Read the incident, action: incident.get, with: { id: "${run.incident}" } }
   - id: resolved
     assert: steps.before.phase == "resolved" && steps.before.commander != ""
-    message: ${run.incident} is ${steps.before.phase}. Its commander has to set the phase to resolved first.
+    message: ${run.incident} is ${steps.before.phase}. The incident commander has to set the phase to resolved first.
   - id: calm
     title: Wait until it has been resolved for ${params.quiet}
     when: run.mode == "execute"
@@ -42,7 +42,7 @@ preflight:
     assert: size(steps.alerts.names.orValue([])) == 0
     message: 'Alerts of ${steps.before.service} still fire: ${steps.alerts.names.orValue([]).join(", ")}.'
   - id: look
-    title: Look for what was left behind
+    title: Search for cleanup items
     run: incident-look-around
 
 decide:
@@ -54,24 +54,25 @@ decide:
     finish:
       outcome: done
       message: >-
-        Left behind: ${listed(steps.look.left, "nothing")}. Could not be looked for: ${listed(steps.look.unread, "nothing")}.
+        Cleanup items: ${listed(steps.look.left, "nothing")}. Could not be checked: ${listed(steps.look.unread, "nothing")}.
         Other things that keep ${run.incident} open: ${size(steps.before.obstacles)}. Nothing was closed.
 
 act:
   - id: found
-    title: Tell the incident what is left
+    title: Add the cleanup items to the incident
     action: incident.found
     with:
       id: ${run.incident}
-      actions: '${vars.elsewhere ? [] : steps.look.looked}'    # this look proves nothing about another cluster
+      actions: '${vars.elsewhere ? [] : steps.look.looked}'    # this check proves nothing about another cluster
       left: ${steps.look.left}
-  - { id: incident, title: What keeps it open?, action: incident.get, with: { id: "${run.incident}" } }
+  - { id: incident, title: What keeps the incident open?, action: incident.get, with: { id: "${run.incident}" } }
   - id: blocked
     when: size(steps.incident.obstacles) > 0
     finish:
       outcome: refused
       message: >-
-        ${run.incident} stays open. ${steps.incident.obstacles.join(". ")}. Put it back, or settle it with a proof, and start this again.
+        ${run.incident} stays open. ${steps.incident.obstacles.join(". ")}. Revert each item, or settle it with proof, and start this
+        again.
   - id: record
     title: Keep a record of the incident
     action: incident.get
@@ -88,7 +89,7 @@ act:
       detected: ${steps.incident.detected}
       due: ${steps.incident.phaseSince + params.preventWithin}
   - id: review
-    title: Have the review held
+    title: Schedule the review
     when: steps.incident.review != "ticket" && !steps.incident.todos.exists(t, t.what.startsWith(run.incident))
     action: incident.todo
     with:
@@ -96,28 +97,28 @@ act:
       what: '${run.incident}: ${vars.ja ? "振り返りを実施する" : "Hold the review"} (${steps.incident.review})'
       owner: ${steps.incident.commander}
       due: ${steps.incident.reviewDue}
-  - { id: planned, title: Read the todos, action: incident.get, with: { id: "${run.incident}" } }
+  - { id: planned, title: Read the action items, action: incident.get, with: { id: "${run.incident}" } }
   - id: tickets
-    title: A ticket for each todo
+    title: A ticket for each action item
     when: steps.planned.project != ""
-    foreach: { in: 'steps.planned.todos.filter(t, t.ticket == "")', as: todo }
+    foreach: { in: 'steps.planned.todos.filter(t, t.ticket == "")', as: item }
     steps:
       - id: ticket
-        title: Open the ticket of todo ${todo.number}
+        title: Open the ticket of action item ${item.number}
         action: ticket.create
         with:
-          key: ${run.incident}/${todo.number}
+          key: ${run.incident}/${item.number}
           project: ${steps.planned.project}
-          title: ${todo.what}
-          body: "${run.incident}: ${steps.planned.title}\n${todo.owner}\n${steps.planned.ticket}"
+          title: ${item.what}
+          body: "${run.incident}: ${steps.planned.title}\n${item.owner}\n${steps.planned.ticket}"
           labels: [prevention]
-          due: ${todo.due}
-        on-failure: continue              # the incident reminds of the todo also without one
+          due: ${item.due}
+        on-failure: continue              # the incident reminds of the action item also without one
       - id: linked
-        title: Tell the incident its ticket
+        title: Record the ticket in the incident
         when: steps.ticket.id.hasValue()
         action: incident.update
-        with: { op: todo-ticket, id: "${run.incident}", subject: "${string(todo.number)}", text: "${steps.ticket.id.orValue('')}" }
+        with: { op: todo-ticket, id: "${run.incident}", subject: "${string(item.number)}", text: "${steps.ticket.id.orValue('')}" }
   - id: close
     title: Close ${run.incident}
     action: incident.update
@@ -126,5 +127,5 @@ act:
     finish:
       outcome: done
       message: >-
-        ${run.incident} is closed.${size(steps.look.unread) == 0 ? "" : " Could not be looked for: " + steps.look.unread.join(", ") + "."}
+        ${run.incident} is closed.${size(steps.look.unread) == 0 ? "" : " Could not be checked: " + steps.look.unread.join(", ") + "."}
         Read the report with "tasuki incident report ${run.incident}", and sign it.

@@ -1,13 +1,13 @@
 block: incident-leftovers-account
-title: What an incident has left behind in the account
+title: Find an incident's cleanup items in the account
 summary: >-
-  Looks for zonal shifts that began during the incident, by whomever, and for instances and consumers of queues that its
-  runs have isolated, stopped or switched off.
+  Searches for zonal shifts that anyone started during the incident, and for instances and queue consumers that the
+  incident's runs have isolated, stopped or switched off.
 parameters:
   runs: { type: list, of: string, max: 100, description: The ids of its runs }
   since: { type: timestamp, description: When it began }
 steps:
-  - on-failure: continue                  # what cannot be looked for is named, and the incident goes by its record
+  - on-failure: continue                  # what cannot be checked is listed, and the incident goes by its record
     parallel:
       - id: shifts
         title: Which zonal shifts are still on?

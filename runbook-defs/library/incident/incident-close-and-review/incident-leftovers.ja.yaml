@@ -1,5 +1,5 @@
 texts: ja
-title: インシデント対応の戻し忘れ
+title: インシデント対応の残件
 summary: 実行が作成したサイレンスと cordon、隔離中の Pod、out-of-service のノード、停止中の Argo CD の自動同期、発生以降に作られた EKS のアクセスエントリ（作成者を問わない）を調べます。
 parameters.runs: インシデントに属する実行の ID
 parameters.since: 発生日時

@@ -1,17 +1,17 @@
 block: incident-leftovers
-title: What an incident has left behind
+title: Find an incident's cleanup items in the cluster
 summary: >-
-  Looks for silences and cordons of its runs, for pods in quarantine, nodes out of service and paused syncs of Argo CD, and
-  for access entries of EKS that were made since it began, by whomever.
+  Searches for silences and cordons made by the incident's runs, pods in quarantine, nodes out of service, paused Argo CD
+  syncs, and EKS access entries that anyone created since it began.
 parameters:
   runs: { type: list, of: string, max: 100, description: The ids of its runs }
   since: { type: timestamp, description: When it began }
-  actions: { type: list, of: string, max: 100, description: The actions by which its runs changed something }
+  actions: { type: list, of: string, max: 100, description: The actions with which its runs made changes }
 steps:
-  - on-failure: continue                  # what cannot be looked for is named, and the incident goes by its record
+  - on-failure: continue                  # what cannot be checked is listed, and the incident goes by its record
     parallel:
       - id: silences
-        title: Which silences still last?
+        title: Which silences are still active?
         action: alertmanager.silences
         with: { runs: "${params.runs}" }
         keep: { left: 'result.silences.map(s, "Alertmanager silence " + s.id + " (" + s.run + ")")' }
@@ -54,7 +54,7 @@ steps:
     foreach: { in: "steps.entries.arns.orValue([])", as: arn, at-most: 5, max: 500 }
     steps:
       - id: entry
-        title: Since when has ${arn} access?
+        title: Since when has ${arn} had access?
         action: aws.call
         with: { service: eks, operation: DescribeAccessEntry, params: { clusterName: "${target.eks}", principalArn: "${arn}" } }
         keep: { created: result.accessEntry.createdAt, kind: result.accessEntry.type }

@@ -1,7 +1,7 @@
 block: incident-look-around
-title: Everything that is left of an incident
+title: Find all cleanup items of an incident
 summary: >-
-  Looks in the cluster and in its account. What leaves no mark there is taken from the record of the runs: a change whose
+  Searches the cluster and its account. What leaves no trace there is taken from the record of the runs: a change whose
   finally step was not done, traffic that was moved, and limits that were tightened or widened.
 steps:
   - { id: past, title: Read what its runs have changed, action: incident.get, with: { id: "${run.incident}" } }

@@ -1,5 +1,5 @@
 texts: ja
-title: 人にしか分からない報告項目の記入
+title: 担当者にしか分からない報告項目の記入
 summary: 記入済みの項目は、新しく入力しない限りそのまま残ります。
 parameters.commander: 記入を依頼する人
 parameters.missing: 報告書の未記入の項目

@@ -1,21 +1,21 @@
 block: incident-report-fields
-title: Ask for what only people know of the run's incident
+title: Ask for the report fields that only responders know
 summary: A field that is filled in already keeps its text, unless a new one is given.
 parameters:
-  commander: { type: person, description: Who is asked }
+  commander: { type: person, description: The user to ask }
   missing: { type: list, of: string, description: The fields that the report lacks }
-  detected: { type: timestamp, description: When the trouble was noticed }
+  detected: { type: timestamp, description: When the problem was noticed }
   due: { type: timestamp, description: When the prevention is due }
 steps:
   - id: facts
     ask:
-      text: 'The report of ${run.incident} still lacks: ${params.missing.join(", ")}. Name what failed, and not who.'
+      text: 'The report of ${run.incident} still lacks: ${params.missing.join(", ")}. Describe what failed, without blame.'
       who: ["${params.commander}"]
       fields:
-        occurred: { type: timestamp, default: "${params.detected}", description: When the trouble began }
-        cause: { type: text, default: "", description: The cause and what contributed }
-        scope: { type: text, default: "", description: "Who and what was hit, and for how long" }
-        prevention: { type: text, default: "", description: "What is to prevent a repeat, one thing a line" }
+        occurred: { type: timestamp, default: "${params.detected}", description: When the problem began }
+        cause: { type: text, default: "", description: The cause and contributing factors }
+        scope: { type: text, default: "", description: "Who and what was affected, and for how long" }
+        prevention: { type: text, default: "", description: "How to prevent a recurrence, one item per line" }
   - set:
       given: >-
         {"occurred": "occurred" in params.missing ? string(steps.facts.occurred) : "", "cause": steps.facts.cause, "scope": steps.facts.scope}
@@ -30,6 +30,6 @@ steps:
     foreach: { in: 'steps.facts.prevention.split("\n").map(line, line.trim()).filter(line, line != "")', as: what }
     steps:
       - id: todo
-        title: Add the todo
+        title: Add the action item
         action: incident.todo
         with: { id: "${run.incident}", what: "${what}", owner: "${steps.facts.by}", due: "${params.due}" }

@@ -1,7 +1,7 @@
 guard: incident-alert-fires
 title: The alert still fires, or nobody can tell
 parameters:
-  alertName: { type: string, max: 253, description: Its name; without one the guard holds }
+  alertName: { type: string, max: 253, description: "Its name; without one, the check is skipped" }
 steps:
   - id: source
     when: params.alertName != ""
@@ -9,7 +9,7 @@ steps:
     with: { matchers: { alertname: "${params.alertName}" } }
     keep: { firing: result.firing || result.unconfirmed }    # it may fire in another system
     timeout: 30s
-    on-failure: continue                  # in doubt people are called
+    on-failure: continue                  # in doubt responders are paged
   - id: fires
     assert: steps.source.firing.orValue(true)
     message: The alert ${params.alertName} is over.

@@ -2,8 +2,8 @@ texts: ja
 title: インシデントの初動対応（最初の 15 分）
 summary: >-
   クラスターとそのアカウントを簡易点検し、サービスカタログから影響範囲を調べ、それに応じた重大度でインシデントを起票します。対応中のものがあれば合流します。
-  インシデントは誰かが応答するまで呼び出しを続け、最初に応答した人が指揮者になります。専用チャンネルも作られます。
-  続いて切り分け結果の記録、チケットの起票、第一報、候補のランブック（最大 5 つ）による診断を行います。システムは変更しません。
+  インシデントは誰かが応答するまで呼び出しを続け、最初に応答した人がインシデントコマンダーになります。専用チャンネルも作られます。
+  続いて切り分け結果の記録、チケットの起票、最初の状況報告、候補のランブック（最大 5 つ）による診断を行います。システムは変更しません。
   閲覧を制限する場合は、先にインシデントを起票し、その中でこのランブックを開始してください。
 symptoms.1: 原因不明の障害
 symptoms.2: 顧客からエラーの連絡
@@ -13,7 +13,7 @@ parameters.service: 疑わしいサービス（カタログ上の名前）
 parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier か alertSeverity で判断し、どちらも使えなければ most とみなす
 parameters.security: 攻撃の兆候がある（CSIRT も呼び出す）
 parameters.category: 点検する領域
-parameters.alertName: アラート名。人からの連絡なら空
+parameters.alertName: アラート名。担当者からの連絡なら空
 parameters.alertSeverity: アラートの重大度。影響範囲が不明で、サービスがカタログにない場合に使う
 parameters.detected: 検知日時
 probes.title: 簡易点検
@@ -29,7 +29,7 @@ open.title: インシデントの起票と呼び出し
 incident.title: インシデントの確認
 record.title: 切り分け結果の記録
 fact.title: 検出内容の記録
-news.title: 第一報
+news.title: 最初の状況報告
 ticket.title: チケットの起票
 link.title: チケットをカードに掲載
 diagnose.title: 候補のランブックによる診断

@@ -27,7 +27,7 @@ cases:
     alert: { source: cloudwatch, name: checkout-5xx-critical, severity: critical, account: "123456789012", annotations: { summary: Threshold Crossed } }
     expect: { starts: { target: "123456789012", params: { summary: checkout-5xx-critical, security: false } } }
 
-  - name: a critical event of Falco calls the CSIRT too
+  - name: a critical event of Falco pages the CSIRT too
     alert: { source: falco, name: Fileless execution via memfd_create, severity: critical, cluster: prod-a }
     expect: { starts: { params: { security: true } } }
 
@@ -40,23 +40,23 @@ cases:
     alert: { source: datadog, name: Many errors, severity: critical, cluster: prod-a, labels: { transition: No Data } }
     expect: { starts: { params: { summary: "No Data: Many errors", alertSeverity: high } } }
 
-  - name: the warning threshold of a critical monitor of Datadog wakes nobody
+  - name: the warning threshold of a critical monitor of Datadog pages nobody
     alert: { source: datadog, name: Many errors, severity: critical, cluster: prod-a, labels: { transition: Warn } }
     expect: { starts: false }
 
-  - name: a critical vulnerability wakes nobody
+  - name: a critical vulnerability pages nobody
     alert: { source: eventbridge, name: Inspector2 Finding, severity: critical, account: "123456789012", labels: { source: aws.inspector2 } }
     expect: { starts: false }
 
-  - name: a warning wakes nobody
+  - name: a warning pages nobody
     alert: { name: ShopSlow, severity: medium, cluster: prod-a, labels: { service: shop, severity: warning } }
     expect: { starts: false }
 
-  - name: diagnose says whom it hits and calls nobody
+  - name: diagnose says who is affected and pages nobody
     mode: diagnose
-    expect: { outcome: done, message: "most (Example Bank, all customers). Found: PVC Pending 1. Not probed: nothing. Runbooks that fit: pvc-bind-and-mount-recover, db-failover, release-rollback", ran: [] }
+    expect: { outcome: done, message: "most (Example Bank, all customers). Found: PVC Pending 1. Not probed: nothing. Matching runbooks: pvc-bind-and-mount-recover, db-failover, release-rollback", ran: [] }
 
-  - name: the incident is opened with its ticket and first news
+  - name: the incident is opened with its ticket and first status update
     expect:
       outcome: done
       ran: [open, fact, news, ticket, link, diagnose]
@@ -78,13 +78,13 @@ cases:
         open: { impact: unknown, atLeast: SEV4 }
         fact: { text: "一次切り分けで検出: なし. 点検できなかった項目: PVC. 候補のランブック: release-rollback." }
 
-  - name: an incident that is joined keeps its news and ticket
+  - name: an incident that is joined keeps its status update and ticket
     answers:
       open: { id: INC-2026-0142, changed: false }
       incident: { project: ops, ticket: "https://tracker.example/OPS-1" }
     expect: { outcome: done, states: { fact: done, news: skipped, ticket: skipped } }
 
-  - name: many ill nodes are SEV2 though no user is hit, and one of them is diagnosed
+  - name: many unhealthy nodes are SEV2 though no user is affected, and one of them is diagnosed
     params: { category: node, impact: none }
     answers:
       probes/nodes: { items: [{ name: n1 }, { name: n2 }, { name: n3, ready: true }] }
@@ -105,7 +105,7 @@ cases:
     answers: { incident-alert-fires/source: { firing: true }, service: { found: false } }
     expect: { outcome: done, inputs: { open: { impact: none, atLeast: SEV3 } } }
 
-  - name: an alert that says that most users are hit is SEV1 without a service
+  - name: an alert that says that most users are affected is SEV1 without a service
     params: { service: "", alertName: CheckoutDown, impact: most }
     answers: { incident-alert-fires/source: { firing: true } }
     expect: { outcome: done, inputs: { open: { impact: most, service: prod-a } } }
@@ -123,7 +123,7 @@ cases:
     answers: { incident-alert-fires/source: { firing: false, unconfirmed: true } }
     expect: { outcome: done, states: { open: done } }
 
-  - name: an alert that is over wakes nobody
+  - name: an alert that is over pages nobody
     params: { alertName: ShopErrors }
     answers:
       incident-alert-fires/source: { firing: false }
@@ -132,7 +132,7 @@ cases:
   - name: the incident stays when its triage is stopped
     answers:
       incident: { error: denied }
-    people:
+    responders:
       - { at: incident, by: hanako, choose: abort, reason: I go on by hand }
     expect: { outcome: aborted, ran: [open], undone: [] }
 
@@ -180,7 +180,7 @@ cases:
             eks-addon-recover addon=vpc-cni, batch-rerun namespace=shop job=bill, db-failover kind=instance database=orders,
             cloud-audit-restore recorder=main, api-gateway-recover api=pay, quota-raise service=ec2, db-failover, release-rollback]
 
-  - name: a trail that was just stopped is SEV2 though no user is hit
+  - name: a trail that was just stopped is SEV2 though no user is affected
     params: { category: audit-trail, impact: none }
     target: { name: prod-a, eks: prod-a }
     answers:

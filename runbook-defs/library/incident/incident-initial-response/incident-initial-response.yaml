@@ -3,24 +3,24 @@ title: The first fifteen minutes of an incident
 category: incident
 owner: "@platform-sre"
 summary: >-
-  Probes the cluster and its account, reads from the service catalogue whom the trouble hits, and opens an incident of the severity that
-  follows, or joins the open one. The incident calls people until one answers, who then commands, and gets its channel.
-  Then it records the findings, opens the ticket, gives the first news, and has up to five runbooks that fit
-  diagnose. It changes no system. For a restricted incident, open that first and start this runbook in it.
+  Probes the cluster and its account, reads from the service catalogue who is affected, and opens an incident of the matching severity,
+  or joins the open one. The incident gets a channel and pages responders until one answers, who becomes the incident commander. The
+  runbook then records the findings, opens the ticket, posts the first status update, and runs up to five matching runbooks in diagnose
+  mode. It changes no system. For a restricted incident, open the incident first and start this runbook in it.
 symptoms: [something is down and the cause is unknown, customers report errors, critical alert without a runbook]
 target: cluster
 max-duration: 30m
-premise:                                  # checked before anybody is woken; if false, the run ends
+premise:                                  # checked before anyone is paged; if false, the run ends
   - incident-alert-fires: { alertName: "${params.alertName}" }
 parameters:
   summary: { type: string, max: 200, description: "What is wrong, in one line" }
   service: { type: string, default: "", max: 100, description: "The service that is suspected, as the catalogue names it" }
   impact: { type: string, default: unknown, choices: [none, some, most, unknown],
-            description: "How many users are hit. If unknown the service's tier decides, or alertSeverity; otherwise it counts as most" }
-  security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is called too" }
+            description: "How many users are affected. If unknown the service's tier decides, or alertSeverity; otherwise it counts as most" }
+  security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is paged too" }
   category: { type: string, default: all, description: What to probe, choices: [all, cluster, node, pod, network, storage, database,
               ci-cd, audit-trail, security, service-mesh, external-services, batch, cost-and-quota, versions] }
-  alertName: { type: string, default: "", max: 253, description: Name of the alert; empty for a report by a person }
+  alertName: { type: string, default: "", max: 253, description: Name of the alert; empty for a manual report }
   alertSeverity: { type: string, default: critical, choices: [critical, high, medium, low, info],
                    description: "Decides for an alert whose impact is unknown and whose service is not in the catalogue" }
   detected: { type: timestamp, optional: true, description: When it was noticed }
@@ -37,24 +37,24 @@ triggers:
       alertName: '${alert.name != "" ? alert.name : alert.source}'
       alertSeverity: '${alert.meaning == "no-data" ? "high" : alert.severity}'
       detected: ${alert.startsAt}
-    start: execute                        # wakes people only if the integration and the policy allow it
+    start: execute                        # pages responders only if the integration and the policy allow it
 
 preflight:
   - parallel:
       - { id: probes, title: Quick probes, run: incident-probes, with: { category: "${params.category}", service: "${params.service}" } }
-      - { id: around, title: What else is going on, run: preflight }
+      - { id: around, title: Check for other ongoing problems, run: preflight }
       - id: service
-        title: Whom does ${params.service} serve?
+        title: Who uses ${params.service}?
         when: params.service != ""
         action: service.describe
         with: { name: "${params.service}" }
         timeout: 1m
         on-failure: continue
   - id: fitting
-    title: Which runbooks fit?
+    title: Which runbooks match?
     action: runbook.match
     with: { alerts: "${steps.around.alerts}", text: "${params.summary}", most: 3 }
-    evidence: The runbooks that fitted at the first triage
+    evidence: The runbooks that matched at the first triage
     timeout: 1m
     on-failure: continue                  # an installation may have no store for evidence
 
@@ -76,13 +76,13 @@ decide:
     finish:
       outcome: done
       message: >-
-        Users hit: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen, "nothing")}.
-        Not probed: ${listed(steps.probes.unread, "nothing")}. Runbooks that fit: ${listed(vars.next, "none")}.
-        It would open an incident and call people; nobody was called.
+        Users affected: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen,
+        "nothing")}. Not probed: ${listed(steps.probes.unread, "nothing")}. Matching runbooks: ${listed(vars.next, "none")}. It
+        would open an incident and page responders; nobody was paged.
 
 act:
   - id: open
-    title: Open the incident, which calls people
+    title: Open the incident, which pages responders
     lock: incident/${params.service}      # two alerts at once make one incident
     action: incident.open
     with:
@@ -98,7 +98,7 @@ act:
   - set: { ja: steps.incident.language == "ja", none: 'steps.incident.language == "ja" ? "なし" : "none"' }
   - id: record
     title: Record what was found
-    on-failure: continue                  # people have been called; what one system refuses must not hold up the rest
+    on-failure: continue                  # responders have been paged; what one system refuses must not hold up the rest
     steps:
       - id: fact
         title: Note the findings
@@ -111,15 +111,15 @@ act:
             ${vars.ja ? "点検できなかった項目" : "Not probed"}: ${listed(steps.probes.unread, vars.none)}.
             ${vars.ja ? "候補のランブック" : "Runbooks that fit"}: ${listed(vars.next, vars.none)}.
       - id: news
-        title: Give the first news
+        title: Post the first status update
         when: steps.open.changed          # an incident that was joined has its own
         action: incident.update
         with:
           op: news
           id: ${steps.open.id}
           text: >-
-            ${params.summary}. ${vars.ja ? "影響の可能性" : "May be hit"}: ${listed(vars.whom, vars.ja ? "不明" : "not known")}.
-            ${vars.ja ? "原因を調査中です。" : "The cause is being looked for."}
+            ${params.summary}. ${vars.ja ? "影響の可能性" : "May be affected"}: ${listed(vars.whom, vars.ja ? "不明" : "not
+            known")}. ${vars.ja ? "原因を調査中です。" : "The cause is under investigation."}
       - id: ticket
         title: Open the ticket
         when: steps.incident.project != "" && steps.incident.ticket == ""
@@ -137,11 +137,11 @@ act:
         action: incident.update
         with: { op: link, id: "${steps.open.id}", subject: ticket, text: "${steps.ticket.url.orValue('')}" }
       - id: diagnose
-        title: Have the runbooks that fit diagnose
+        title: Run the matching runbooks in diagnose mode
         when: size(vars.candidates) > 0
         action: incident.diagnose
         with: { id: "${steps.open.id}", candidates: "${chunks(vars.candidates, [30])[0]}", known: "${steps.probes.known}" }
   - id: opened
     finish:
       outcome: done
-      message: 'The response goes on in ${steps.open.id} (${steps.incident.severity}). Found: ${listed(vars.seen, "nothing")}.'
+      message: 'The response continues in ${steps.open.id} (${steps.incident.severity}). Found: ${listed(vars.seen, "nothing")}.'

@@ -28,7 +28,7 @@ steps:
             : "db-failover database=" + d.dbClusterIdentifier]), [3])[?0].orValue([])
         timeout: 1m
       - id: alarms
-        title: Which alarms of CloudWatch are on?
+        title: Which CloudWatch alarms are firing?
         when: params.category in ["all", "database", "external-services", "batch", "cost-and-quota"]
         action: aws.call
         with: { service: cloudwatch, operation: DescribeAlarms, params: { stateValue: ALARM } }

@@ -25,7 +25,7 @@ steps:
             .map(l, ["namespace=" + l[0].namespace, "workload=Deployment/" + l[0].name, "service=" + l[0].name]))
         timeout: 1m
       - id: mesh
-        title: Which service of the mesh answers most errors?
+        title: Which service in the mesh returns the most errors?
         when: params.category in ["all", "service-mesh"]
         action: prometheus.query
         with:
@@ -53,7 +53,7 @@ steps:
             "batch-rerun namespace=" + l[0].namespace + " job=" + l[0].owner.substring(4)])
         timeout: 1m
       - id: eks
-        title: What does EKS say of the cluster?
+        title: What health does EKS report for the cluster?
         when: params.category in ["all", "versions", "audit-trail"] && target.eks != ""
         action: aws.call
         with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }

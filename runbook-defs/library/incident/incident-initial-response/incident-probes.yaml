@@ -1,8 +1,8 @@
 block: incident-probes
 title: Quick probes of a cluster and its account
 summary: >-
-  Each has a minute. One that fails stops nothing, and is named as not probed. A hit is a finding and the runbook that
-  would diagnose it, with its parameters.
+  Each probe has one minute. A probe that fails stops nothing and is listed as not probed. A hit is a finding together
+  with the runbook that would diagnose it and its parameters.
 parameters:
   category: { type: string, default: all, max: 20, description: One of the 14 categories or all }
   service: { type: string, default: "", max: 100, description: The service that is suspected }
@@ -23,7 +23,7 @@ steps:
         action: kubernetes.list
         with: { kind: Node, limit: 5000 }
         keep:
-          wide: '[size(result.items.filter(n, !n.ready))].exists(ill, ill > 1 && ill * 5 > size(result.items))'
+          wide: '[size(result.items.filter(n, !n.ready))].exists(down, down > 1 && down * 5 > size(result.items))'
           hits: >-
             [result.items.filter(n, !n.ready)].filter(l, size(l) > 0).map(l,
             ["Node NotReady " + string(size(l)) + "/" + string(size(result.items)) + " (" + l[0].name + ")",

@@ -9,53 +9,53 @@ given:
     before: { data: { Corefile: old } }
     first: { found: true }
     low: { found: true, value: 0.1 }
-  people: [{ at: mend, by: hanako, approve: true }]
+  responders: [{ at: mend, by: hanako, approve: true }]
 cases:
   - name: diagnose says how many answers fail
     mode: diagnose
     params: { busy: true }
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "slow: 12 %. It would scale it to 4" }
   - name: the diagnosis of a schedule ends with the cause if it may not read CoreDNS
     mode: diagnose
     requester: "schedule:cluster-dns-recover"
     answers: { kubernetes.workload: { error: denied, message: deployments is forbidden } }
-    people: []
+    responders: []
     expect: { outcome: failed, message: deployments is forbidden }
   - name: the diagnosis of an alert ends with the cause if the cluster never answers
     mode: diagnose
     requester: "alert:main"
     answers: { kubernetes.workload: { error: transient, message: connection refused } }
-    people: []
+    responders: []
     expect: { outcome: failed, message: connection refused }
   - name: what nothing explains is restarted
     expect: { outcome: done, ran: [restart] }
-  - name: an undo takes Corefile and replicas back
+  - name: an undo reverts Corefile and replicas
     params: { busy: true, corefile: new }
     answers: { ready: { error: denied } }
-    more-people: [{ at: healthy/ready, by: taro, choose: undo, reason: worse }]
+    more-responders: [{ at: healthy/ready, by: taro, choose: undo, reason: worse }]
     expect:
       ran: [restore, grow, restart]
       undone: [grow, restore]
       inputs: { restore/undo/unrestore: { patch: { data: { Corefile: old } } }, grow/undo/shrink: { replicas: 2 } }
   - name: a broken Corefile is not restarted into
     answers: { log: { containers: [{ text: "/etc/coredns/Corefile:4 - Error during parsing" }] } }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: Error during parsing }
-  - name: a silent upstream is left to a person
+  - name: a silent upstream is handed over
     answers: { log: { containers: [{ text: "[ERROR] plugin/errors: read udp 10.0.1.9:4711->10.0.0.2:53: i/o timeout" }] } }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: "10.0.0.2:53" }
-  - name: a DNS that is well is left alone
+  - name: a DNS that is healthy is left alone
     answers: { bad: { found: true } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: it recovers while people think
+  - name: it recovers before approval
     answers: { dns-fails/latest/bad: [{ found: true, value: 12.5 }, { found: true }] }
-    expect: { outcome: no-action, ran: [], message: well again }
+    expect: { outcome: no-action, ran: [], message: healthy again }
   - name: a restart that would leave no pod is refused
     answers: { workload-may-roll/current: { rolls: true, available: 1, kept: 0, needed: 1 } }
-    more-people: [{ at: restart, by: taro, choose: abort, reason: too few }]
+    more-responders: [{ at: restart, by: taro, choose: abort, reason: too few }]
     expect: { outcome: aborted, ran: [] }
   - name: latency counts as overload
     alert: { name: CoreDNSLatencyHigh, labels: { cluster: prod-a } }

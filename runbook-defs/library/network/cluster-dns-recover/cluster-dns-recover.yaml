@@ -1,20 +1,20 @@
 runbook: cluster-dns-recover
-title: Get the DNS of a cluster back
+title: Recover the DNS of a cluster
 category: network
 owner: "@platform-sre"
 summary: >-
-  Reads the pods, logs and error rate of CoreDNS. If people agree, it puts back the Corefile that you give, adds
-  replicas where there are too few, or else restarts the pods. The cluster needs "may-change: [kube-system]".
-  It verifies by the pods and by Prometheus, and makes no lookup itself. The upstream resolver, security groups and
-  kube-proxy are left to a person. An EKS add-on takes both changes back at its next update: put them into its configuration.
+  Reads the pods, logs and error rate of CoreDNS. After approval, it restores the Corefile that you provide, adds replicas if
+  there are too few, or otherwise restarts the pods. The cluster needs "may-change: [kube-system]". It verifies the result by
+  the pods and by Prometheus, and makes no DNS lookup itself. The upstream resolver, security groups and kube-proxy need
+  manual work. An EKS add-on reverts both changes at its next update, so add them to its configuration.
 symptoms: [names do not resolve in pods, no such host, SERVFAIL, DNS lookups time out, CoreDNS crashes]
 target: cluster
 max-duration: 30m
 lock: workload/kube-system/Deployment/coredns
 premise: [dns-fails]                      # checked again after approval; if false, the run ends
 parameters:
-  busy: { type: bool, default: false, description: It is overloaded; double the replicas }
-  corefile: { type: text, default: "", max: 8000, description: The last Corefile that worked; empty leaves it }
+  busy: { type: bool, default: false, description: CoreDNS is overloaded; double the replicas }
+  corefile: { type: text, default: "", max: 8000, description: The last Corefile that worked; empty keeps the current one }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long it must stay healthy }
 triggers:
   - source: alertmanager
@@ -32,7 +32,7 @@ preflight:
     when: steps.dns.well
     finish:
       outcome: no-action
-      message: CoreDNS answers well. If some pods get no answer, look at their node's kube-proxy, and at what blocks port 53.
+      message: CoreDNS is healthy. If some pods get no answer, check their node's kube-proxy, and what blocks port 53.
   - id: log
     action: kubernetes.logs
     with: { namespace: kube-system, selector: "${vars.pods.selector}", lines: 30 }
@@ -61,8 +61,8 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        The resolver behind CoreDNS does not answer: ${steps.log.upstream.orValue("")}. Look at the rules of Route 53
-        Resolver and at network ACLs. If linklocal_allowance_exceeded grows on its nodes, start again with "busy".
+        The resolver behind CoreDNS does not answer: ${steps.log.upstream.orValue("")}. Check the rules of Route 53
+        Resolver and network ACLs. If linklocal_allowance_exceeded grows on its nodes, start again with "busy".
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -70,7 +70,7 @@ decide:
       message: >-
         ${vars.pods.available} of ${counted(vars.pods.desired, "pod")} of CoreDNS are available. Answers that fail or are slow:
         ${listed(steps.dns.percent, "not measured")}. It would scale it to ${vars.wanted}, or restart it if it has that many.
-        Look at its last release, at ${vars.pods.release.at}; eks-addon-recover takes an add-on's version back.
+        Check its last release (${vars.pods.release.at}); eks-addon-recover rolls back an add-on's version.
 
 protect:
   - id: before
@@ -85,13 +85,13 @@ act:
       Change CoreDNS, on which every pod depends? ${vars.pods.available} of ${vars.pods.desired} of its pods are available.
     steps:
       - id: restore
-        title: Put the Corefile back
+        title: Restore the Corefile
         when: params.corefile != ""
         action: kubernetes.patch
         with: { kind: ConfigMap, namespace: kube-system, name: coredns, patch: { data: { Corefile: "${params.corefile}" } } }
         undo:
           - id: unrestore
-            title: Set the Corefile from before the run
+            title: Restore the previous Corefile
             action: kubernetes.patch
             with: { kind: ConfigMap, namespace: kube-system, name: coredns,
                     patch: { data: { Corefile: "${steps.before.corefile}" } } }
@@ -102,7 +102,7 @@ act:
         with: { kind: Deployment, namespace: kube-system, name: coredns, from: "${vars.pods.desired}", replicas: "${vars.wanted}" }
         undo:
           - id: shrink
-            title: Scale CoreDNS back, but never to none
+            title: Scale CoreDNS back, but never to zero
             action: kubernetes.scale
             with: { kind: Deployment, namespace: kube-system, name: coredns, replicas: "${max([1, vars.pods.desired])}" }
       - id: restart
@@ -112,7 +112,7 @@ act:
           - workload-may-roll: { namespace: kube-system, workload: Deployment/coredns, revision: "${vars.pods.release.revision}" }
         action: kubernetes.rollout
         with: { op: restart, kind: Deployment, namespace: kube-system, name: coredns }
-        undo: { none: A restart cannot be taken back. }
+        undo: { none: A restart cannot be undone. }
 
 verify:
   - { id: healthy, run: workload-healthy, with: { namespace: kube-system, workload: Deployment/coredns, steady: "${params.steady}" } }
@@ -120,4 +120,4 @@ verify:
   - id: mended
     finish:
       outcome: done
-      message: The pods of CoreDNS are healthy. Try a lookup from a pod, above all if Prometheus has no metrics of CoreDNS.
+      message: The pods of CoreDNS are healthy. Try a lookup from a pod, especially if Prometheus has no metrics of CoreDNS.

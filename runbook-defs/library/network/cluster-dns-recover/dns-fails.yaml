@@ -1,5 +1,5 @@
 guard: dns-fails
-title: CoreDNS is not known to be well
+title: CoreDNS is not known to be healthy
 steps:
   - { id: latest, run: dns-state }
-  - { id: fails, assert: "!steps.latest.well", message: CoreDNS answers well again. }
+  - { id: fails, assert: "!steps.latest.well", message: CoreDNS is healthy again. }

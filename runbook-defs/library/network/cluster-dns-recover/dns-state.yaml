@@ -1,5 +1,5 @@
 block: dns-state
-title: Read the pods of CoreDNS, and how it answers
+title: Read the pods and error rate of CoreDNS
 steps:
   - { id: pods, action: kubernetes.workload, with: { namespace: kube-system, of: Deployment/coredns } }
   - set:                                  # percent of the answers that fail, or take more than a second

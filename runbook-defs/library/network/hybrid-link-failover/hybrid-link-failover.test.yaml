@@ -15,12 +15,12 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: route them over tgw-attach-vpn }
   - name: static and learnt routes move
-    people: [ { at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true } ]
+    responders: [ { at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true } ]
     expect: { outcome: done, ran: [statics.0/replace, learnts.0/cover], message: delete the static routes (10.9.0.0/16) }
   - name: an undo puts both back
     params: { host: files.example.com }
     answers: { answers: { error: denied } }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
       - { at: answers, by: taro, choose: undo, reason: no help }
@@ -33,10 +33,10 @@ cases:
   - name: BGP has failed over by itself
     answers: { routes: {} }
     expect: { outcome: no-action, ran: [] }
-  - name: the link comes back while people think
+  - name: the link comes back before approval
     params: { alarm: link }
     answers: { alarm-fires/alarms: [ {}, { metricAlarms: [ { stateValue: OK } ] } ] }
-    people: [ { at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true } ]
+    responders: [ { at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names the VPN
     alert: { source: cloudwatch, name: tunnel, account: "111122223333", labels: { namespace: AWS/VPN, metric: TunnelState, VpnId: vpn-1 } }

@@ -3,10 +3,11 @@ title: Send traffic to your own sites over the backup link
 category: network
 owner: "@platform-sre"
 summary: >-
-  For Direct Connect and VPN behind a Transit Gateway, where BGP does not fail over by itself. If two people agree, it
-  points up to 20 routes of one route table at the backup. They stay there: static routes win over BGP, so a person has
-  to go back once the link has been stable for half an hour. The way back from your site, the carrier and cases with AWS
-  are left to a person. Pods on hybrid nodes run on while they are cut off; do not replace those nodes.
+  For Direct Connect and VPN behind a Transit Gateway, where BGP does not fail over by itself. After two approvals, it
+  points up to 20 routes of one route table at the backup. They stay there: static routes take priority over BGP, so
+  switch back manually once the link has been stable for half an hour. The return path from your site, the carrier and
+  AWS Support cases need manual work. Pods on hybrid nodes keep running while they are cut off; do not replace those
+  nodes.
 symptoms:
   - Direct Connect is down
   - VPN tunnel is down
@@ -16,14 +17,14 @@ premise:                                  # checked again after approval; if fal
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
   link: { type: string, max: 100,
-          description: "What fails: id of an attachment or VPN, or direct-connect-gateway for the only one" }
+          description: "The failing link: the id of an attachment or VPN, or direct-connect-gateway if there is only one" }
   backup: { type: string, default: "", max: 100,
             description: Id of the attachment that takes over; empty for the only other }
   routeTable: { type: string, default: "", max: 100,
                 description: The route table of the Transit Gateway; empty for the only one }
   host: { type: string, optional: true, max: 253, description: A server at your site that has to answer afterwards }
   port: { type: int, default: 443, min: 1, max: 65535, description: Its port }
-  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the trouble }
+  alarm: { type: string, default: "", max: 255, description: The CloudWatch alarm that shows the problem }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: cloudwatch
@@ -36,7 +37,7 @@ triggers:
     start: propose
 
 steps:
-  # Look.
+  # Diagnose.
   - { id: links, run: link-pair,
       with: { link: "${params.link}", backup: "${params.backup}", routeTable: "${params.routeTable}", region: "${params.region}" } }
   - id: routes
@@ -53,8 +54,8 @@ steps:
     finish:
       outcome: no-action
       message: >-
-        No network in ${steps.links.table} is routed over ${steps.links.primary}; BGP may have failed over by itself. Look at
-        the load of the backup and at routes of prefix lists, and tell the carrier.
+        No network in ${steps.links.table} is routed over ${steps.links.primary}; BGP may have failed over by itself. Check
+        the load of the backup and routes of prefix lists, and tell the carrier.
   - assert: size(vars.networks) <= 20
     message: >-
       ${size(vars.networks)} routes go over the link, and a run moves 20 at most. Withdraw them by BGP at your router.
@@ -64,15 +65,16 @@ steps:
       outcome: done
       message: >-
         ${vars.networks.join(", ")} still go over ${steps.links.primary}. It would route them over ${steps.links.backup}
-        (${steps.links.kind}). Look at whether the link is really down and not just one of its tunnels or connections, and at
-        the load: a VPN tunnel usually carries 1.25 Gbit/s at most.
+        (${steps.links.kind}). Check whether the link is really down and not just one of its tunnels or connections, and the
+        load: a VPN tunnel usually carries 1.25 Gbit/s at most.
 
   # Change.
   - id: move
     title: Route over ${steps.links.backup}
     gate: >-
       Route ${vars.networks.join(", ")} over ${steps.links.backup} (${steps.links.kind})? It has to carry all of that traffic,
-      and lead to the same site, which Tasuki cannot check. Your site has to answer over it too. Nothing goes back by itself.
+      and lead to the same site, which Tasuki cannot check. Your site has to answer over it too. The routes do not switch back
+      automatically.
     lock: route-table/${steps.links.table}
     steps:
       - id: statics

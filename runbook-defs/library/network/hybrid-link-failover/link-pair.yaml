@@ -1,6 +1,6 @@
 block: link-pair
 title: Find a failing link of a Transit Gateway, its backup and its route table
-summary: Refuses where there is a choice, and a VPN of which no tunnel is up.
+summary: Refuses if the choice is ambiguous, or if no tunnel of the backup VPN is up.
 parameters:
   link: { type: string, description: Id or type of what fails }
   backup: { type: string, description: Id of an attachment; empty for the only other }
@@ -31,7 +31,7 @@ steps:
             params: { vpnConnectionIds: ["${vars.others[0].resource}"] } }
     keep: { up: 'result.vpnConnections.exists(c, c.vgwTelemetry.exists(t, t.status == "UP"))' }
   - assert: steps.tunnels.up.orValue(true)
-    message: No tunnel of the backup ${vars.others[0].resource} is up either. Look at the router of your site.
+    message: No tunnel of the backup ${vars.others[0].resource} is up either. Check the router of your site.
   - id: tables
     action: aws.call
     with: { service: ec2, operation: DescribeTransitGatewayRouteTables, region: "${params.region}",

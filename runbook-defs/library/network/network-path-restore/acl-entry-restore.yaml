@@ -1,5 +1,5 @@
 block: acl-entry-restore
-title: Ask, and put an entry of a network ACL back or remove a new one
+title: Restore a network ACL entry, or remove a new one, after approval
 parameters:
   acl: { type: string, description: The network ACL }
   rule: { type: string, description: A line of network-drift; one that is present is removed }
@@ -48,7 +48,7 @@ steps:
     with: { service: ec2, operation: DeleteNetworkAclEntry, region: "${params.region}", params: "${vars.place}" }
     undo:
       - id: putBack
-        title: Put the denial back
+        title: Restore the denial
         action: aws.call
         with: { service: ec2, operation: CreateNetworkAclEntry, region: "${params.region}",
                 params: "${vars.entries[0]}" }

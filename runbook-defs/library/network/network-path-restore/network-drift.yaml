@@ -1,12 +1,12 @@
 block: network-drift
-title: Compare a security group, network ACL or route table with its past
-summary: The past is that of AWS Config. Each rule becomes one line of words, which people read and blocks restore.
+title: Compare a security group, network ACL or route table with an earlier state
+summary: The earlier state comes from AWS Config. Each rule becomes one line of text, which approvers read and blocks restore.
 # security group: in|out PROTOCOL FROM-PORT TO-PORT PEER
 # network ACL:    in|out NUMBER allow|deny PROTOCOL FROM-PORT TO-PORT NETWORK   (of ICMP: type and code)
 # route:          DESTINATION TARGET
 parameters:
   resource: { type: string, description: Its id }
-  goodAt: { type: timestamp, description: A time at which it was right }
+  goodAt: { type: timestamp, description: A time at which it was correct }
   only: { type: string, description: Only rules that contain this text }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:

@@ -1,8 +1,8 @@
 guard: network-drifted
-title: The rules to restore still differ from their past
+title: The rules to restore still differ from their earlier state
 parameters:
   resource: { type: string, description: "A security group, network ACL or route table" }
-  goodAt: { type: timestamp, description: A time at which it was right }
+  goodAt: { type: timestamp, description: A time at which it was correct }
   only: { type: string, description: Only rules that contain this text }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:

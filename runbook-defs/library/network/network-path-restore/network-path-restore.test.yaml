@@ -24,7 +24,7 @@ cases:
   - name: the rules of a group come back, and the path is tried
     params: { host: db.example, port: 5432 }
     answers: { connects: { ok: true } }
-    people:
+    responders:
       - { at: each.0/permission/inbound, by: hanako, approve: true }
       - { at: each.1/permission/outbound, by: hanako, approve: true }
     expect:
@@ -41,11 +41,11 @@ cases:
     params: { only: "5432", between: [eni-1, eni-2] }
     answers:
       verdict: { networkInsightsAnalyses: [ { status: succeeded, explanations: [ { explanationCode: NO_ROUTE } ] } ] }
-    people: [ { at: each.0/permission/inbound, by: hanako, approve: true } ]
+    responders: [ { at: each.0/permission/inbound, by: hanako, approve: true } ]
     expect: { outcome: handed-over, message: NO_ROUTE, finally: [analyzer/dropAnalysis, analyzer/dropPath] }
   - name: an undo revokes the rules again
     answers: { after/group: { securityGroups: [ {} ] } }
-    people:
+    responders:
       - { at: each.0/permission/inbound, by: hanako, approve: true }
       - { at: each.1/permission/outbound, by: hanako, approve: true }
       - { at: restored, by: taro, choose: undo, reason: no help }
@@ -64,7 +64,7 @@ cases:
       drift/table: { routeTables: [ { routes: [ { destinationCidrBlock: 0.0.0.0/0, gatewayId: igw-1,
                      origin: CreateRoute } ] } ] }
       after/table: { routeTables: [ {} ] }
-    people:
+    responders:
       - { at: each.0/route/replace, by: hanako, approve: true }
       - { at: each.0/route/replace, by: taro, approve: true }
       - { at: each.1/route/create, by: hanako, approve: true }
@@ -93,7 +93,7 @@ cases:
               - { ruleNumber: 100, ruleAction: deny, protocol: "-1", cidrBlock: 10.0.0.0/8 }
               - { ruleNumber: 32767, ruleAction: deny, protocol: "-1", cidrBlock: 0.0.0.0/0 }
       after/acl: { networkAcls: [ {} ] }
-    people:
+    responders:
       - { at: each.0/entry/create, by: hanako, approve: true }
       - { at: each.0/entry/create, by: taro, approve: true }
       - { at: each.1/entry/replace, by: hanako, approve: true }
@@ -121,22 +121,22 @@ cases:
   - name: no rule of that port is lost
     params: { only: "3306" }
     expect: { outcome: no-action, ran: [] }
-  - name: somebody restores it while people think
+  - name: someone restores it before approval
     params: { only: "5432" }
     answers:
       network-drifted/drift/group:
         - { securityGroups: [ {} ] }
         - securityGroups:
             - ipPermissions: [ { ipProtocol: tcp, fromPort: 5432, toPort: 5432, userIdGroupPairs: [ { groupId: sg-app } ] } ]
-    people: [ { at: each.0/permission/inbound, by: hanako, approve: true } ]
+    responders: [ { at: each.0/permission/inbound, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: has its rules back, ran: [] }
   - name: a deleted route proposes the state of a minute before
     alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
              labels: { eventName: DeleteRoute, eventSource: ec2.amazonaws.com },
              detail: { eventTime: "2026-01-05T08:01:00Z", requestParameters: { routeTableId: rtb-0123abcd } } }
     expect: { starts: { start: propose, params: { resource: rtb-0123abcd, goodAt: "2026-01-05T08:00:00Z" } } }
-  - name: after a no, an earlier rule of a group waits for an order
-    people:
+  - name: after a denial, an earlier rule of a group waits for an order
+    responders:
       - { at: each.0/permission/inbound, by: hanako, approve: true }
       - { at: each.1/permission/outbound, by: hanako, approve: false, reason: too wide }
       - { at: each.0/permission/inbound/undo, by: taro, choose: retry, reason: revoke it }

@@ -1,15 +1,16 @@
 runbook: network-path-restore
-title: Put back a network rule that was removed or changed
+title: Restore a network rule that was removed or changed
 category: network
 owner: "@platform-sre"
 summary: >-
-  Compares one security group, network ACL or route table with what AWS Config recorded when it worked. Asking for each
-  rule, it puts back what is missing, then removes new denials of an ACL. Other new rules stay. A no undoes the earlier
-  rules too; those of a security group only on a person's order. With "between" it ends with a paid run of Reachability
-  Analyzer, without asking. A person finds the resource that blocks a path. For NetworkPolicies use network-policy-restore.
+  Compares one security group, network ACL or route table with what AWS Config recorded when it worked. With an approval
+  for each rule, it restores what is missing, and then removes new deny entries from an ACL. Other new rules stay. Denying
+  a request also undoes the earlier rules; security group rules are undone only when a responder orders it. With "between"
+  it ends with a paid Reachability Analyzer analysis, without approval. You must find the resource that blocks the path
+  yourself. For NetworkPolicies, use network-policy-restore.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
 target: account
-max-duration: 45m                         # waits, holds and waiting for people do not count
+max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: network/${params.resource}
 premise:                                  # checked again after approval; if false, the run ends
   - network-drifted: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
@@ -20,7 +21,7 @@ parameters:
   only: { type: string, default: "", max: 100, description: Only rules that contain this text such as a port }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   port: { type: int, default: 443, min: 1, max: 65535, description: The TCP port for the two checks at the end }
-  host: { type: string, optional: true, description: What the worker must be able to connect to at the end }
+  host: { type: string, optional: true, description: The host that the worker must be able to connect to at the end }
   between: { type: list, of: string, default: [], max: 2,
              description: Source and destination (instances or interfaces) for Reachability Analyzer }
 triggers:
@@ -43,7 +44,7 @@ preflight:
   - assert: params.goodAt <= run.started && params.goodAt >= run.started - duration("168h")
     message: ${params.goodAt} is not within the last seven days.
   - assert: size(params.between) != 1
-    message: Give "between" both a source and a destination.
+    message: Set "between" to both a source and a destination.
   - id: drift
     run: network-drift
     with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
@@ -54,8 +55,8 @@ preflight:
 decide:
   - assert: steps.drift.recorded
     message: >-
-      AWS Config cannot be read, or has no record of ${params.resource} at ${params.goodAt}.
-      Restore it by hand from CloudTrail; its last change: ${steps.changes.inWords.en}.
+      AWS Config cannot be read, or has no record of ${params.resource} at ${params.goodAt}. Restore it manually from
+      CloudTrail; its last change: ${steps.changes.inWords.en}.
   - set:
       rules: steps.drift.lost + steps.drift.denials    # adding comes before removing
       wideOpen: >-                        # an ACL has no state, and needs such entries for answers
@@ -65,8 +66,8 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        ${params.resource} has lost no rule since ${params.goodAt}. New rules: ${steps.drift.addedInWords.en}.
-        Look at the other end of the path, at gateways and at NetworkPolicies (network-policy-restore).
+        ${params.resource} has lost no rule since ${params.goodAt}. New rules: ${steps.drift.addedInWords.en}. Check the
+        other end of the path, gateways and NetworkPolicies (network-policy-restore).
   - assert: size(vars.wideOpen) == 0
     message: >-
       ${params.resource} has lost ${steps.drift.lostInWords.en}. Tasuki opens only ports 80 and 443 to the internet,
@@ -76,9 +77,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        Since ${params.goodAt}, ${params.resource} has lost ${steps.drift.lostInWords.en}.
-        New rules: ${steps.drift.addedInWords.en}. It would put back what is lost and remove new denials.
-        Look at whether that was meant. Last change: ${steps.changes.inWords.en}.
+        Since ${params.goodAt}, ${params.resource} has lost ${steps.drift.lostInWords.en}. New rules:
+        ${steps.drift.addedInWords.en}. It would put back what is lost and remove new denials. Check whether that was
+        intended. Last change: ${steps.changes.inWords.en}.
   - assert: size(vars.rules) <= 10
     message: ${size(vars.rules)} rules differ, and a run restores ten at most. Choose some with "only".
 
@@ -96,7 +97,7 @@ protect:
     keep: { count: size(result.events) }
 
 act:
-  - id: each                              # each of these blocks asks first, and can be undone
+  - id: each                              # each of these blocks needs approval, and can be undone
     foreach: { in: vars.rules, as: rule, max: 10 }
     steps:
       - id: permission
@@ -142,5 +143,5 @@ verify:
   - finish:
       outcome: done
       message: >-
-        ${params.resource} has its rules back. If code manages it, mend the code, or its next run removes them.
+        ${params.resource} has its rules back. If code manages it, fix the code, or its next run removes them again.
         Restart clients that still hang on dead connections.

@@ -1,6 +1,6 @@
 block: path-reachable
 title: Ask Reachability Analyzer whether a TCP path is open
-summary: AWS charges for the analysis, which is deleted again. It needs the role that changes, so no diagnosis can run it.
+summary: AWS charges for the analysis, which is deleted again. It needs the change role, so no diagnosis can run it.
 parameters:
   source: { type: string, description: An instance or network interface }
   destination: { type: string, description: Another one or a gateway }
@@ -9,7 +9,7 @@ parameters:
 steps:
   - steps:
       - id: path
-        title: Make a path in Reachability Analyzer
+        title: Create a path in Reachability Analyzer
         action: aws.call
         with:
           service: ec2

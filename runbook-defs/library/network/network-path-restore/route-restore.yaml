@@ -1,5 +1,5 @@
 block: route-restore
-title: Ask, and put a route back
+title: Restore a route after approval
 parameters:
   table: { type: string, description: The route table }
   rule: { type: string, description: A line of network-drift }

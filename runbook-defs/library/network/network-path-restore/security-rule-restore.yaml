@@ -1,5 +1,5 @@
 block: security-rule-restore
-title: Ask, and put a rule back into a security group
+title: Restore a security group rule after approval
 parameters:
   group: { type: string, description: Its id }
   rule: { type: string, description: A line of network-drift }
@@ -15,7 +15,7 @@ steps:
         "prefixListIds": vars.peer.filter(p, p.startsWith("pl-")).map(p, {"prefixListId": p}),
         "userIdGroupPairs": vars.peer.filter(p, p.startsWith("sg-")).map(p, {"groupId": p})}],
         vars.words[1] in ["tcp", "udp", "icmp", "icmpv6", "58"] ? [] : ["fromPort", "toPort"])
-  - id: inbound                           # undo: revoked again, on a person's order
+  - id: inbound                           # undo: revoked again, when a responder orders it
     title: Allow ${params.rule}
     when: vars.words[0] == "in"
     gate: 'Allow "${params.rule}" in ${params.group} again? Last change: ${params.change}.'

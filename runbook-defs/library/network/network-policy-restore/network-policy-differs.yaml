@@ -11,4 +11,4 @@ steps:
     with: { namespace: "${params.namespace}", policy: "${params.policy}", saved: "${params.saved}", recent: "${params.recent}" }
   - id: still
     assert: steps.latest.differs
-    message: Somebody has mended the policy in ${params.namespace} meanwhile.
+    message: Someone has fixed the policy in ${params.namespace} meanwhile.

@@ -24,20 +24,20 @@ cases:
     expect: { outcome: refused, ran: [], asked: [], message: "policy=deny-all, and with its spec as \"saved\" or with delete=true" }
   - name: a policy to delete has to be named
     params: { delete: true }
-    expect: { outcome: refused, ran: [], message: 'Give as "policy"' }
+    expect: { outcome: refused, ran: [], message: 'Set "policy"' }
   - name: the new policy is deleted
     params: { policy: deny-all, delete: true }
-    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
     expect: { outcome: done, ran: [remove], inputs: { remove: { name: deny-all, uid: u2 } } }
   - name: an undo makes the deleted policy again
     params: { policy: deny-all, delete: true }
     answers: { stays: { error: denied } }
-    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: it was meant }]
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: it was meant }]
     expect: { inputs: { remove/undo/recreate: { manifest: { metadata: { labels: { team: a } }, spec: { policyTypes: [Ingress] } } } } }
-  - name: an edited policy loses the rules that were not saved, and is held if somebody changes it back
+  - name: an edited policy loses the rules that were not saved, and is held if someone changes it back
     params: { policy: api, saved: '{"podSelector": {}, "ingress": [{"ports": [{"port": 8080}]}]}' }
     answers: { stays: { items: [{ metadata: { resourceVersion: "8" } }] } }
-    people: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: an operator owns it }]
+    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: an operator owns it }]
     expect:
       inputs:
         put: { manifest: { spec: { policyTypes: [Ingress], egress: [] } } }
@@ -45,13 +45,13 @@ cases:
   - name: an undo deletes a policy that was missing
     params: { policy: web, saved: '{"podSelector": {}, "ingress": [{"ports": [{"port": 8080}]}]}' }
     answers: { stays: { error: denied } }
-    people: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: no help }]
+    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }, { at: stays, by: taro, choose: undo, reason: no help }]
     expect: { inputs: { put/undo/takeOut: { name: web, uid: u3 } } }
-  - name: the policy goes while people think
+  - name: the policy goes before approval
     params: { policy: deny-all, delete: true }
     answers:
       network-policy-differs/latest/all: [{ items: [{ metadata: { name: deny-all, creationTimestamp: "2026-01-05T08:30:00Z" } }] }, {}]
-    people: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }
   - name: old policies are not suspected
     params: { recent: 5m }

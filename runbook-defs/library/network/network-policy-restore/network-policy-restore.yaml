@@ -1,12 +1,12 @@
 runbook: network-policy-restore
-title: Put a NetworkPolicy back, or remove a new one that blocks traffic
+title: Restore a NetworkPolicy, or remove a new one that blocks traffic
 category: network
 owner: "@platform-sre"
 summary: >-
-  Kubernetes keeps no history of policies. With "saved", the spec from your Git or backup, it sets the named policy to that.
-  With "delete" it deletes the named policy. With neither it only names the suspect: the newest of the last two hours.
-  People approve either change, and an undo brings back what was there. It touches no quarantine, and nothing of Argo CD
-  or Flux. It does not try the traffic itself.
+  Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named
+  policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the newest
+  policy of the last two hours. Both changes need approval, and an undo restores the previous state. It does not touch
+  quarantines, or policies managed by Argo CD or Flux. It does not test the traffic itself.
 symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
 target: cluster
 max-duration: 45m
@@ -21,7 +21,7 @@ parameters:
            description: "Its good spec as JSON, such as from yq -o=json .spec FILE" }
   delete: { type: bool, default: false, description: Delete the named policy instead }
   recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A policy that was made within this time is suspected }
-  steady: { type: duration, default: 1m, min: 5s, max: 15m, description: How long nobody may change it back }
+  steady: { type: duration, default: 1m, min: 5s, max: 15m, description: How long to watch that nobody changes it back }
 triggers:
   - source: alertmanager
     when: alert.name == "TargetDown" && alert.labels.namespace != ""
@@ -32,10 +32,10 @@ triggers:
 preflight:
   - id: whose
     assert: params.policy != "" || (params.saved == "" && !params.delete)
-    message: Give as "policy" the name of the policy to set back or to delete.
+    message: Set "policy" to the name of the policy to set back or to delete.
   - id: either
     assert: params.saved == "" || !params.delete
-    message: Give either "saved" or "delete".
+    message: Specify either "saved" or "delete".
   - id: policies
     run: network-policy-state
     with: { namespace: "${params.namespace}", policy: "${params.policy}", saved: "${params.saved}", recent: "${params.recent}" }
@@ -50,7 +50,7 @@ decide:
       outcome: no-action
       message: >-
         No NetworkPolicy of ${params.namespace} is new or differs from "saved". It has ${listed(steps.policies.names, "none")}.
-        If one was edited or deleted, give "policy" and "saved". Else look at the peer's namespace and at security groups.
+        If one was edited or deleted, specify "policy" and "saved". Otherwise check the peer's namespace and security groups.
   - id: one
     assert: size(steps.policies.found) <= 1
     message: ${steps.policies.found.map(p, string(p.metadata.name)).join(", ")} were made together. Give one as "policy".
@@ -64,24 +64,24 @@ decide:
       name: string(vars.was.?metadata.?name.orValue(params.policy))
       labels: vars.was.?metadata.?labels.orValue({})
       notes: vars.was.?metadata.?annotations.orValue({})
-  - id: gitOps                            # the tool would take the change back
+  - id: gitOps                            # the tool would revert the change
     when: '[vars.labels, vars.notes].exists(m, m.exists(key, string(key).matches("^argocd.argoproj.io/(instance|tracking-id)$|toolkit.fluxcd.io/name$")))'
     finish: { outcome: handed-over, message: "Argo CD or Flux manages ${vars.name}. Revert it in Git." }
   - id: notWideOpen
     assert: >-
       !vars.specs[0].ingress.exists(rule, rule.?from.orValue([]).exists(peer, string(peer.?ipBlock.?cidr.orValue("")).endsWith("/0"))
       && (size(rule.?ports.orValue([])) == 0 || rule.ports.exists(p, has(p.endPort) || !(p.?port.orValue(0) in [80, 443]))))
-    message: The saved spec admits the whole internet to other ports than 80 and 443. Apply that by hand, if it is meant.
+    message: The saved spec admits the whole internet to other ports than 80 and 443. Apply that manually, if it is intended.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${vars.name} ${size(vars.was) == 0 ? "is missing" : params.saved != "" ? "differs from the saved spec"
-        : "restricts pods since " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}.
-        ${params.delete ? "It would delete it" : params.saved != "" ? "It would set it to the saved spec"
-        : "To change it, give its name as policy, and saved or delete=true"}. Policies of ${params.namespace}:
-        ${listed(steps.policies.names, "none")}. Look at whether the change was meant to keep somebody out.
+        ${vars.name} ${size(vars.was) == 0 ? "is missing" : params.saved != "" ? "differs from the saved spec" :
+        "restricts pods since " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}. ${params.delete ? "It
+        would delete it" : params.saved != "" ? "It would set it to the saved spec" : "To change it, give its name as
+        policy, and saved or delete=true"}. Policies of ${params.namespace}: ${listed(steps.policies.names, "none")}.
+        Check whether the change was meant to keep someone out.
   - id: chosen
     assert: params.delete || params.saved != ""
     message: Nothing was changed. Start again with policy=${vars.name}, and with its spec as "saved" or with delete=true.
@@ -104,7 +104,7 @@ act:
     with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", uid: "${vars.was.?metadata.?uid.orValue('-')}" }
     undo:
       - id: recreate
-        title: Make the policy again, without its annotations
+        title: Recreate the policy, without its annotations
         action: kubernetes.apply
         with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}",
                 manifest: { metadata: { labels: "${vars.labels}" }, spec: "${vars.specs[1]}" } }
@@ -117,7 +117,7 @@ act:
             manifest: { spec: "${vars.specs[0]}" } }
     undo:
       - id: setBack
-        title: Give the policy its spec from before the run
+        title: Restore the previous spec of the policy
         when: size(vars.was) > 0
         action: kubernetes.apply
         with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", manifest: { spec: "${vars.specs[1]}" } }
@@ -141,4 +141,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${vars.name} is ${params.delete ? "deleted" : "as saved"}. The traffic was NOT tried; try it, and mend the policy's source.
+        ${vars.name} is ${params.delete ? "deleted" : "as saved"}. The traffic was NOT tested; test it, and fix the policy's
+        source.

@@ -1,6 +1,6 @@
 block: network-policy-state
 title: Find the NetworkPolicy to set back or to remove
-summary: Without a name it is the newest one, if that is recent. Policies of a quarantine are never chosen.
+summary: Without a name, it picks the newest policy if that is recent. It never picks a quarantine policy.
 parameters:
   namespace: { type: name, description: Its namespace }
   policy: { type: string, description: Its name; empty for the newest }

@@ -17,28 +17,28 @@ given:
     trim: { update: { id: u1 } }
     update: { update: { status: Successful } }
     freed: { subnets: [{ availableIpAddressCount: 40 }] }
-  people: [{ at: leaked, by: hanako, approve: true }, { at: leaked, by: taro, approve: true }]
+  responders: [{ at: leaked, by: hanako, approve: true }, { at: leaked, by: taro, approve: true }]
 cases:
   - name: diagnose counts what was left behind
     mode: diagnose
-    people: []
-    expect: { outcome: done, ran: [], message: "subnet-a: 2, subnet-c: 9. It would delete 1 leftover interface" }
+    responders: []
+    expect: { outcome: done, ran: [], message: "subnet-a: 2, subnet-c: 9. It would delete 1 unused interface" }
   - name: only an old interface is deleted, and settings of the users stay
     answers: { addon: { addon: { configurationValues: '{"env":{}}' } } }
     expect: { outcome: done, ran: [leaked.0/delete], inputs: { leaked.0/delete: { params: { networkInterfaceId: eni-old } } } }
   - name: an undo gives the add-on its defaults again
     answers: { freed: { error: denied } }
-    more-people: [{ at: trim, by: hanako, approve: true }, { at: freed, by: taro, choose: undo, reason: no help }]
+    more-responders: [{ at: trim, by: hanako, approve: true }, { at: freed, by: taro, choose: undo, reason: no help }]
     expect: { ran: [leaked.0/delete, trim], undone: [trim] }
-  - name: where nothing can be freed a person adds a CIDR
+  - name: where nothing can be freed a responder adds a CIDR
     answers: { interfaces: { networkInterfaces: [{ subnetId: subnet-a }] }, addon: { error: not-found } }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: 100.64.0.0/10 }
   - name: a small subnet of the control plane is not full
     answers: { subnets: { subnets: [{ subnetId: subnet-c, availableIpAddressCount: 9 }] } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: addresses come free while people think
+  - name: addresses come free before approval
     answers: { cni-short/latest/subnets: [{ subnets: [{ subnetId: subnet-a }] }, {}] }
     expect: { outcome: no-action, ran: [], message: addresses again }
   - name: the alert of kube-prometheus for EKS proposes it

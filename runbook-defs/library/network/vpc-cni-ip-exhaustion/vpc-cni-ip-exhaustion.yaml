@@ -3,10 +3,10 @@ title: Free IP addresses for pods
 category: network
 owner: "@platform-sre"
 summary: >-
-  Reads the free addresses of the cluster's subnets. If people agree, deletes up to twenty network interfaces that the
-  VPC CNI left unattached over an hour ago, and, if the add-on has no configuration of its own, has each node keep two
-  spare addresses in place of a whole interface. That setting stays. New subnets, a second CIDR, prefix delegation and the
-  limits of security groups for pods are named and left to a person.
+  Reads the free addresses of the cluster's subnets. After approval, it deletes up to twenty network interfaces that the
+  VPC CNI left unattached over an hour ago. If the add-on has no custom configuration, it also has each node keep two
+  spare addresses instead of a whole interface. That setting stays. New subnets, a second CIDR, prefix delegation and the
+  limits of security groups for pods are reported but need manual work.
 symptoms:
   - failed to assign an IP address to container
   - subnet has no free addresses
@@ -25,13 +25,13 @@ triggers:
 preflight:
   - id: named
     assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - { id: it, run: cni-state }
   - id: addon
     action: aws.call
     with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: vpc-cni } }
     keep: { version: result.addon.addonVersion, plain: 'result.addon.configurationValues.trim() in ["", "{}"]' }
-    on-failure: continue                  # it may have been installed by hand
+    on-failure: continue                  # it may have been installed manually
 
 decide:
   - set: { trim: params.spare && steps.addon.plain.orValue(false) }
@@ -40,7 +40,7 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        No subnet is short of addresses (${steps.it.free}). If pods get none, look at the log of aws-node: their node may have
+        No subnet is short of addresses (${steps.it.free}). If pods get none, check the log of aws-node: their node may have
         more pods than its interfaces carry, or no block of 16 may be free for a prefix. If pods with security groups lack
         vpc.amazonaws.com/pod-eni, add nodes of a type that has branch interfaces.
   - id: byHand
@@ -48,15 +48,15 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        Free addresses: ${steps.it.free}. No interface was left behind, and the settings of the CNI are yours. Set
+        Free addresses: ${steps.it.free}. No interface was left behind, and the CNI has custom settings. Set
         WARM_IP_TARGET there, or add a CIDR from 100.64.0.0/10 to the VPC, with subnets tagged kubernetes.io/role/cni.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Free addresses: ${steps.it.free}. It would delete ${counted(size(steps.it.leaked), "leftover interface")}, and lower
-        the spare addresses of nodes unless the CNI has settings of yours. That buys time: look at adding a CIDR and subnets.
+        Free addresses: ${steps.it.free}. It would delete ${counted(size(steps.it.leaked), "unused interface")}, and lower
+        the spare addresses of nodes unless the CNI has custom settings. That buys time: consider adding a CIDR and subnets.
 
 protect:
   - id: before
@@ -64,7 +64,7 @@ protect:
     with: { service: ec2, operation: DescribeNetworkInterfaces, limit: 1000,
             params: { filters: [{ name: subnet-id, values: "${steps.it.full}" }] } }
     keep: { count: size(result.networkInterfaces) }
-    evidence: Who had the addresses of the full subnets
+    evidence: What used the addresses of the full subnets
 
 act:
   - id: leaked
@@ -76,7 +76,7 @@ act:
         title: Delete ${eni}
         action: aws.call
         with: { service: ec2, operation: DeleteNetworkInterface, params: { networkInterfaceId: "${eni}" } }
-        undo: { none: The CNI makes interfaces as it needs them. }
+        undo: { none: The CNI creates interfaces as it needs them. }
   - when: vars.trim
     steps:
       - id: trim

@@ -19,17 +19,17 @@ cases:
       activities: { activities: [ { description: Launching, statusCode: Failed,
                                     statusMessage: We currently do not have sufficient m5.large capacity } ] }
       filled: { autoScalingGroups: [ { desiredCapacity: 2, instances: [ { lifecycleState: InService, weightedCapacity: "2" } ] } ] }
-    people: [ { at: widen, by: hanako, approve: true } ]
+    responders: [ { at: widen, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [widen/own],
               inputs: { widen/own: { params: { maxSize: 4, vpcZoneIdentifier: "subnet-a,subnet-c" } } } }
-  - name: a broken template is taken back, and so is that
-    people:
+  - name: a broken template is rolled back, and so is that
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: full/filled, by: taro, choose: undo, reason: no help }
     expect: { inputs: { back: { params: { defaultVersion: "6" } }, back/undo/forward: { params: { defaultVersion: "7" } } } }
   - name: launching is resumed, and suspended by an undo
     answers: { groups: { autoScalingGroups: [ { suspendedProcesses: [ { processName: Launch } ] } ] } }
-    people:
+    responders:
       - { at: resume, by: hanako, approve: true }
       - { at: full/filled, by: taro, choose: undo, reason: no help }
     expect: { undone: [resume] }
@@ -37,7 +37,7 @@ cases:
     answers:
       groups: { autoScalingGroups: [ { desiredCapacity: 4, maxSize: 4, vpcZoneIdentifier: subnet-a,
                                        instances: [ { lifecycleState: InService, weightedCapacity: "4" } ] } ] }
-    people:
+    responders:
       - { at: widen, by: hanako, approve: true }
       - { at: full/filled, by: taro, choose: undo, reason: no help }
     expect: { inputs: { widen/own: { params: { maxSize: 6 } }, widen/own/undo/ownBack: { params: { maxSize: 4 } } } }
@@ -47,7 +47,7 @@ cases:
         autoScalingGroups:
           - { desiredCapacity: 1, maxSize: 1, instances: [ { lifecycleState: InService } ],
               tags: [ { key: "eks:cluster-name", value: prod }, { key: "eks:nodegroup-name", value: web } ] }
-    people:
+    responders:
       - { at: widen, by: hanako, approve: true }
       - { at: full/filled, by: taro, choose: undo, reason: no help }
     expect: { undone: [widen/managed], inputs: { widen/managed: { params: { scalingConfig: { maxSize: 2 } } } } }
@@ -61,10 +61,10 @@ cases:
   - name: a group that can grow is left alone
     answers: { groups: { autoScalingGroups: [ { maxSize: 4 } ] } }
     expect: { outcome: no-action, ran: [] }
-  - name: the group fills while people think
+  - name: the group fills before approval
     answers:
       group-cannot-grow/group/groups: [ { autoScalingGroups: [ { desiredCapacity: 2 } ] }, { autoScalingGroups: [ { maxSize: 4 } ] } ]
-    people: [ { at: back, by: hanako, approve: true } ]
+    responders: [ { at: back, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: a failed launch names the group
     alert: { source: eventbridge, name: EC2 Instance Launch Unsuccessful, account: "111122223333",

@@ -3,10 +3,10 @@ title: Let an Auto Scaling group grow again
 category: node
 owner: "@platform-sre"
 summary: >-
-  Says why a group launches nothing. If a person agrees, it makes one change, which stays: it resumes launching, raises
-  the maximum by half, takes a broken default version of the launch template back, or adds subnets that you name. Of a
-  managed node group it only raises the maximum, through EKS. Quotas, Spot, KMS keys, lifecycle hooks and nodes that do
-  not join are left to a person or another runbook.
+  Reports why a group launches no instances. After approval, it makes one change, which stays: it resumes launching,
+  raises the maximum by 50 %, reverts a broken default version of the launch template, or adds subnets that you specify.
+  For a managed node group it only raises the maximum, through EKS. Quotas, Spot, KMS keys, lifecycle hooks and nodes
+  that do not join need manual work or another runbook.
 symptoms:
   - Auto Scaling group does not scale out
   - instances fail to launch
@@ -39,7 +39,7 @@ preflight:
   - when: "!steps.group.stuck"
     finish:
       outcome: no-action
-      message: ${params.group} has the ${counted(steps.group.desired, "instance")} it wants, and may grow. Look at its autoscaler.
+      message: ${params.group} has the ${counted(steps.group.desired, "instance")} it wants, and may grow. Check its autoscaler.
   - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
   - id: template                          # a group that names $Latest or a number does not follow the default
     when: steps.launch.cause == "template" && steps.group.followsDefault != ""
@@ -51,7 +51,7 @@ preflight:
 decide:
   - set: { current: steps.template.version.orValue(0), most: "steps.group.most + max([1, steps.group.most / 2])" }
   - set: { version: params.toVersion.orValue(vars.current - 1) }
-  - set:                                  # a maximum of 0 means that somebody has switched the group off
+  - set:                                  # a maximum of 0 means that someone has switched the group off
       remedy: >-
         steps.group.suspended ? "resume"
         : steps.group.serving >= steps.group.desired ? (steps.group.most > 0 ? "maximum" : "")
@@ -74,16 +74,16 @@ decide:
       outcome: done
       message: >-
         ${params.group} has ${steps.group.serving} of ${counted(steps.group.desired, "instance")} (maximum ${steps.group.most}).
-        Its last launch failed with: ${listed(steps.launch.error, "nothing")}. It would
-        ${{"resume": "resume launching, which is suspended", "maximum": "raise the maximum to " + string(vars.most),
-        "template": "go back to version " + string(vars.version) + " of the launch template",
-        "subnets": "add the subnets"}[vars.remedy]}. Look at who changed the group last, and why.
+        Its last launch failed with: ${listed(steps.launch.error, "nothing")}. It would ${{"resume": "resume launching, which is
+        suspended", "maximum": "raise the maximum to " + string(vars.most), "template": "go back to version " +
+        string(vars.version) + " of the launch template", "subnets": "add the subnets"}[vars.remedy]}. Check who changed the
+        group last, and why.
 
 act:
   - id: resume
     title: Resume launching
     when: vars.remedy == "resume"
-    gate: Let ${params.group} launch instances again? Somebody, or AWS after a day of failures, has suspended that.
+    gate: Let ${params.group} launch instances again? Someone, or AWS after a day of failures, has suspended that.
     action: aws.call
     with: { service: autoscaling, operation: ResumeProcesses, region: "${params.region}",
             params: { autoScalingGroupName: "${params.group}", scalingProcesses: [Launch] } }
@@ -97,7 +97,7 @@ act:
     title: Make version ${vars.version} the default of the launch template
     when: vars.remedy == "template"
     gate: >-
-      Launch from version ${vars.version} in place of ${vars.current}? That holds for all who use this template's
+      Launch from version ${vars.version} instead of ${vars.current}? This affects everything that uses this template's
       default.
     action: aws.call
     with: { service: ec2, operation: ModifyLaunchTemplate, region: "${params.region}",
@@ -126,4 +126,4 @@ verify:
       with: { group: "${params.group}", most: "${vars.remedy == 'maximum' ? vars.most : 0}", region: "${params.region}" } }
   - finish:
       outcome: done
-      message: ${params.group} has the instances it wants. Put the change into its code, and see that new nodes join.
+      message: ${params.group} has the instances it wants. Make the same change in its source code, and check that new nodes join.

@@ -6,4 +6,4 @@ parameters:
 steps:
   - { id: group, run: group-state, with: { group: "${params.group}", region: "${params.region}" } }
   - assert: steps.group.stuck
-    message: ${params.group} has its instances by now, and room to grow.
+    message: ${params.group} now has its instances, and room to grow.

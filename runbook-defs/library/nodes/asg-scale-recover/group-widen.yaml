@@ -19,7 +19,7 @@ steps:
                       vpcZoneIdentifier: "${distinct(params.subnets.split(',') + params.added).join(',')}" } }
     undo:
       - id: ownBack
-        title: Set maximum and subnets back, which ends instances beyond them
+        title: Restore the maximum and subnets, which terminates instances beyond them
         action: aws.call
         with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
                 params: { autoScalingGroupName: "${params.group}", maxSize: "${params.from}",

@@ -14,17 +14,17 @@ cases:
     expect: { outcome: done, ran: [], message: shows a kernel panic. It would take snapshots and reboot }
   - name: an instance on a bad host is moved
     answers: { status: { instanceStatuses: [ { instanceState: { name: running }, systemStatus: { status: impaired } } ] } }
-    people: [ { at: recover, by: hanako, approve: true } ]
+    responders: [ { at: recover, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [snapshots, stop, start] }
   - name: a reboot that does not help says what is next
     params: { steady: 1m }
     answers: { passes: {} }
-    people: [ { at: recover, by: hanako, approve: true } ]
+    responders: [ { at: recover, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [snapshots, reboot], message: move=true }
   - name: an undo starts what was stopped
     params: { move: true }
     answers: { stopped: { error: denied } }
-    people:
+    responders:
       - { at: recover, by: hanako, approve: true }
       - { at: stopped, by: taro, choose: undo, reason: no help }
       - { at: stop/undo, by: taro, choose: retry }
@@ -44,12 +44,12 @@ cases:
       status: { instanceStatuses: [ { instanceState: { name: running },
                                       events: [ { code: instance-stop, description: "[Completed] degraded" } ] } ] }
     expect: { outcome: no-action, ran: [] }
-  - name: it recovers while people think
+  - name: it recovers before approval
     answers:
       ec2-impaired/checks/status:
         - instanceStatuses: [ { instanceState: { name: running }, instanceStatus: { status: impaired } } ]
         - instanceStatuses: [ { instanceState: { name: running } } ]
-    people: [ { at: recover, by: hanako, approve: true } ]
+    responders: [ { at: recover, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: an alarm names the instance
     alert: { source: cloudwatch, name: checks, account: "111122223333",

@@ -3,10 +3,10 @@ title: Recover an EC2 instance that fails its status checks
 category: node
 owner: "@platform-sre"
 summary: >-
-  Saves the console output and looks for a kernel panic. If a person agrees, it takes snapshots and reboots a hung
-  system, or stops and starts the instance, which moves it off a bad host. The snapshots stay. It never stops a member
-  of an Auto Scaling group or a Spot instance; for a node use node-replace. Repairing a disk is left to a person.
-  Where volumes have a KMS key of your own, give the role that changes kms:CreateGrant on it, or the start fails.
+  Saves the console output and searches it for a kernel panic. After approval, it takes snapshots and reboots a hung
+  system, or stops and starts the instance to move it off a bad host. The snapshots stay. It never stops a member of an
+  Auto Scaling group or a Spot instance; for a node, use node-replace. Repairing a disk needs manual work. If the
+  volumes use a customer managed KMS key, give the change role kms:CreateGrant on it, or the start fails.
 symptoms:
   - EC2 status check failed
   - kernel panic
@@ -18,7 +18,7 @@ premise:                                  # checked again after approval; if fal
   - ec2-impaired: { instance: "${params.instance}", region: "${params.region}" }
 parameters:
   instance: { type: string, pattern: "i-[0-9a-f]{8,17}", description: Its id }
-  move: { type: bool, default: false, description: Stop and start it even where a reboot might do }
+  move: { type: bool, default: false, description: Stop and start it even if a reboot might be enough }
   loseLocalDisks: { type: bool, default: false, description: Accept that a stop erases its instance store }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long the checks must pass at the end }
@@ -41,7 +41,7 @@ preflight:
   - when: "!steps.checks.host && !steps.checks.system"
     finish:
       outcome: no-action
-      message: ${params.instance} is ${steps.checks.phase} and fails no check. Look at its network and its services.
+      message: ${params.instance} is ${steps.checks.phase} and fails no check. Check its network and its services.
   - { id: machine, run: ec2-machine, with: { instance: "${params.instance}", region: "${params.region}" } }
 
 decide:
@@ -57,10 +57,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.instance} (${steps.machine.type}, image ${steps.machine.image})
-        ${steps.checks.host ? "has a host or volume that fails or is to be retired" : "has a system that does not answer"}.
-        Its console shows ${steps.machine.panic ? "a" : "no"} kernel panic. It would take snapshots and
-        ${vars.move ? "stop and start it" : "reboot it"}. Look at the console output, and at others with this image.
+        ${params.instance} (${steps.machine.type}, image ${steps.machine.image}) ${steps.checks.host ? "has a host or
+        volume that fails or is to be retired" : "has a system that does not answer"}. Its console shows
+        ${steps.machine.panic ? "a" : "no"} kernel panic. It would take snapshots and ${vars.move ? "stop and start it" :
+        "reboot it"}. Check the console output, and others with this image.
   - assert: "!vars.move || !steps.machine.localDisks || params.loseLocalDisks"
     message: A stop erases the instance store of ${params.instance}. Copy it, or give loseLocalDisks=true.
 
@@ -68,8 +68,9 @@ act:
   - id: recover
     title: Take snapshots, and restart the instance
     gate: >-
-      ${vars.move ? "Stop and start" : "Reboot"} ${params.instance}? It is away for some minutes, and its memory is lost.
-      ${vars.move ? "So are its instance store and a public address that is not elastic." : "Disks and addresses stay."}
+      ${vars.move ? "Stop and start" : "Reboot"} ${params.instance}? It is down for a few minutes, and its memory is
+      lost. ${vars.move ? "So are its instance store and a public address that is not elastic." : "Disks and addresses
+      stay."}
     steps:
       - id: snapshots
         title: Take snapshots of its volumes
@@ -82,10 +83,10 @@ act:
         action: aws.call
         with: { service: ec2, operation: RebootInstances, region: "${params.region}",
                 params: { instanceIds: ["${params.instance}"] } }
-        undo: { none: A reboot cannot be taken back. }
+        undo: { none: A reboot cannot be undone. }
       - when: vars.move
         steps:
-          - id: stop                      # undo: started again, on a person's order
+          - id: stop                      # undo: started again, when a responder orders it
             title: Stop it, by force if it does not shut down
             action: aws.call
             with: { service: ec2, operation: StopInstances, region: "${params.region}",
@@ -101,7 +102,7 @@ act:
             action: aws.call
             with: { service: ec2, operation: StartInstances, region: "${params.region}",
                     params: { instanceIds: ["${params.instance}"] } }
-            undo: { none: It ran before. }
+            undo: { none: It was running before the run. }
 
 verify:
   - id: passes

@@ -1,5 +1,5 @@
 block: ec2-machine
-title: What an instance would lose by a stop, and what its console says
+title: Read what a stop would erase, and the console output
 parameters:
   instance: { type: string, description: Its id }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }

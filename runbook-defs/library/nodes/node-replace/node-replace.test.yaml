@@ -33,13 +33,13 @@ given:
         - { name: n4, uid: u4, ready: true }
         - { name: n5, uid: u5, ready: true }
         - { name: n6, uid: u6, ready: true }
-  people:
+  responders:
     - { at: replace, by: hanako, approve: true, after: 2m }
 
 cases:
   - name: diagnose changes nothing and asks nobody
     mode: diagnose
-    people: []
+    responders: []
     expect:
       outcome: done
       message: its kubelet has stopped reporting. It would evict 2 pods
@@ -47,9 +47,9 @@ cases:
       asked: []
       reads: [fleet, recovers, survey/object, survey/plan]
 
-  - name: a dry run looks at every change, shows the gate unasked and changes nothing
+  - name: a dry run previews every change, shows the gate unasked and changes nothing
     mode: dry-run
-    people: []
+    responders: []
     expect:
       outcome: done
       message: nothing was changed
@@ -58,7 +58,7 @@ cases:
       reads: [fleet, recovers, survey/object, survey/plan, record, before, settled]
       states: { cordon: done, drain: done, assert-3: not-run, terminate: done, settled: done }
 
-  - name: a node that stays ill is replaced once a person agrees
+  - name: a node that stays unhealthy is replaced after approval
     expect:
       outcome: done
       ran: [cordon, drain, terminate]
@@ -89,7 +89,7 @@ cases:
         - items: [ { name: n6, uid: u6, ready: true } ]
         - items: [ { name: n6, uid: u6, ready: true } ]
         - { error: denied }
-    people:
+    responders:
       - { at: replace, by: hanako, approve: true }
       - { at: settled, by: hanako, choose: abort, reason: the group starts none }
     expect: { outcome: aborted, ran: [cordon, drain, terminate] }
@@ -98,7 +98,7 @@ cases:
     params: { patience: 15s }
     answers:
       recovers: [ { ready: false }, { ready: false }, { ready: true } ]
-    people: []
+    responders: []
     expect:
       outcome: no-action
       message: n1 is Ready again
@@ -108,21 +108,21 @@ cases:
 
   - name: a name that no node has is refused
     params: { node: n9 }
-    people: []
+    responders: []
     expect: { outcome: refused, message: "No node of this name (n9) in prod-a", ran: [], reads: [fleet] }
 
-  - name: too many ill nodes are no node fault
+  - name: too many unhealthy nodes are not a single node's fault
     answers:
       fleet:
         items:
           - { name: n1, ready: false }
           - { name: n2, ready: false }
           - { name: n3, ready: true }
-    people: []
+    responders: []
     expect: { outcome: refused, message: More than 20 %, ran: [] }
 
-  - name: nothing happens when a person denies it
-    people:
+  - name: nothing happens when a responder denies it
+    responders:
       - { at: replace, by: hanako, approve: false, reason: not today }
     expect:
       outcome: denied
@@ -134,7 +134,7 @@ cases:
   - name: a refused drain is undone from the middle
     answers:
       drain: { error: denied, message: no right to evict }
-    people:
+    responders:
       - { at: replace, by: hanako, approve: true }
       - { at: drain, by: taro, choose: abort, reason: not allowed to evict, after: 5m }
     expect:
@@ -148,7 +148,7 @@ cases:
       drain:
         - { blocked: [ { namespace: shop, pod: api-1, budget: api, reason: budget } ] }
         - { evictedCount: 1 }
-    people:
+    responders:
       - { at: replace, by: hanako, approve: true }
       - { at: assert-3, by: hanako, choose: retry, after: 10m }
     expect:
@@ -159,7 +159,7 @@ cases:
     answers:
       cordon: { changed: false }
       terminate: { error: denied }
-    people:
+    responders:
       - { at: replace, by: hanako, approve: true }
       - { at: terminate, by: hanako, choose: abort, reason: not allowed }
     expect: { outcome: aborted, ran: [cordon, drain], undone: [] }
@@ -182,14 +182,14 @@ cases:
       drain: { crash: after, then: { evictedCount: 2 } }
     expect: { outcome: done, ran: [cordon, drain, terminate] }
 
-  - name: silence is not a no, and the question is asked again
-    people:
+  - name: no answer is not a denial, and approval is requested again
+    responders:
       - { at: replace, silent: true }
       - { at: replace, by: hanako, choose: retry }
       - { at: replace, by: hanako, approve: true }
     expect: { outcome: done, asked: [replace, replace], ran: [cordon, drain, terminate] }
 
-  - name: a node that recovers while people think is left alone
+  - name: a node that recovers before approval is left alone
     answers:
       node-not-ready/node: [ { ready: false }, { ready: true } ]
     expect:
@@ -201,7 +201,7 @@ cases:
   - name: a node that recovers before anybody is asked is left alone
     answers:
       node-not-ready: { holds: false }
-    people: []
+    responders: []
     expect: { outcome: no-action, asked: [], ran: [] }
 
   - name: a node that recovers while it is cordoned is uncordoned and not drained
@@ -209,31 +209,31 @@ cases:
       node-not-ready: [ { holds: true }, { holds: true }, { holds: true }, { holds: false } ]
     expect: { outcome: no-action, ran: [cordon], undone: [cordon] }
 
-  - name: many nodes that fall ill while people think hold the run
+  - name: many nodes that become unhealthy before approval hold the run
     answers: { nodes-mostly-ready/nodes: { items: [{ ready: false }, { ready: false }, { ready: true }] } }
-    more-people: [{ at: replace, by: taro, choose: abort, reason: the zone is down }]
+    more-responders: [{ at: replace, by: taro, choose: abort, reason: the zone is down }]
     expect: { outcome: aborted, ran: [] }
 
   - name: under Auto Mode the node's own NodeClaim is deleted
     answers:
       object: { uid: u1, instanceId: i-1, labels: { eks.amazonaws.com/compute-type: auto } }
       claim: { items: [{ metadata: { name: a, uid: c1 } }, { metadata: { name: b, uid: c2 }, status: { nodeName: n1 } }] }
-    people: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
+    responders: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
     expect: { outcome: done, ran: [other/release], inputs: { other/release: { name: b, uid: c2 } } }
 
   - name: a Fargate node is only drained
     answers: { object: { uid: u1, labels: { eks.amazonaws.com/compute-type: fargate } } }
-    people: [{ at: other/empty, by: hanako, approve: true }]
+    responders: [{ at: other/empty, by: hanako, approve: true }]
     expect: { outcome: done, ran: [other/empty/close, other/empty/evict] }
 
-  - name: a person replaces the machine of a hybrid node
+  - name: a responder replaces the machine of a hybrid node
     answers: { object: { uid: u1 } }
-    people: [{ at: other/empty, by: hanako, approve: true }, { at: other/machine, by: taro, answer: {} }]
+    responders: [{ at: other/empty, by: hanako, approve: true }, { at: other/machine, by: taro, answer: {} }]
     expect: { outcome: done, asked: [other/empty, other/machine] }
 
   - name: a hybrid node that cannot be drained is uncordoned
     answers: { object: { uid: u1 }, evict: { error: denied } }
-    people:
+    responders:
       - { at: other/empty, by: hanako, approve: true }
       - { at: other/empty/evict, by: taro, choose: abort, reason: not allowed }
     expect: { outcome: aborted, undone: [other/empty/close] }
@@ -250,7 +250,7 @@ cases:
         - items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: batch } }]
         - items: [{ uid: u6, ready: true, labels: { eks.amazonaws.com/nodegroup: batch } }]
         - { error: denied }
-    more-people: [{ at: settled, by: hanako, choose: abort, reason: the group starts none }]
+    more-responders: [{ at: settled, by: hanako, choose: abort, reason: the group starts none }]
     expect: { outcome: aborted }
 
   - name: a new node of the same managed group ends the run
@@ -263,7 +263,7 @@ cases:
     answers:
       object: { uid: u1, instanceId: i-1, labels: { karpenter.sh/nodepool: general } }
       claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n2 } }] }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: "No single NodeClaim" }
 
   - name: the alert of kube-prometheus starts it

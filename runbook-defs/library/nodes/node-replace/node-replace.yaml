@@ -3,11 +3,11 @@ title: Replace a node that stays NotReady
 category: node
 owner: "@platform-sre"
 summary: >-
-  Gives the node five minutes to recover. If it does not, and a person agrees, cordons and drains
-  it, has its Auto Scaling group replace the instance, and waits until a new node is Ready. What is on its own disks,
+  Gives the node five minutes to recover. If it does not, the runbook asks for approval, cordons and drains the node,
+  has its Auto Scaling group replace the instance, and waits until a new node is Ready. Data on the node's own disks,
   such as emptyDir, is lost. Under Karpenter or Auto Mode it deletes the NodeClaim instead. A Fargate node is only
-  drained, and the machine of a hybrid node is left to a person. For a node that still works use node-retire, and
-  for volumes that stay attached to a stopped one node-volumes-release.
+  drained, and you must replace the machine of a hybrid node yourself. For a node that still works, use node-retire. For
+  volumes that stay attached to a stopped node, use node-volumes-release.
 symptoms: [node is NotReady, node is unreachable, kubelet stopped posting status]
 target: cluster
 lock: node/${params.node}
@@ -40,7 +40,7 @@ preflight:
   - assert: steps.fleet.items.exists(n, n.name == params.node)
     message: No node of this name (${params.node}) in ${target.name}. It is gone already, or the name is wrong.
   - assert: size(steps.fleet.items.filter(n, !n.ready)) <= max([1, size(steps.fleet.items) / 5])   # one is always allowed
-    message: More than 20 % of the nodes are NotReady. That is no node fault. Look at the network, the zone and the control plane.
+    message: More than 20 % of the nodes are NotReady. The cause is unlikely to be one node. Check the network, the zone and the control plane.
   - id: recovers
     title: Does ${params.node} recover by itself?
     action: kubernetes.get
@@ -53,7 +53,7 @@ preflight:
 decide:
   - when: state.recovers == "done"
     finish: { outcome: no-action, message: "${params.node} is Ready again." }
-  - { id: survey, title: Look at the node, run: node-survey, with: { node: "${params.node}" } }
+  - { id: survey, title: Check the node, run: node-survey, with: { node: "${params.node}" } }
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -61,8 +61,8 @@ decide:
       message: >-
         ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:
         ${steps.survey.conditionsInWords.en}. It would evict ${counted(steps.survey.pods, "pod")} and replace the node; nothing was changed.
-        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}.
-        Look at the kubelet's log, which goes with the machine.
+        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}. Check the kubelet's log, which is lost with the
+        machine.
 
 protect:
   - id: record
@@ -120,7 +120,7 @@ verify:
     action: kubernetes.list
     with: { kind: Node, limit: 5000, labelKeys: "${steps.survey.pool.map(label, label.key)}" }
     # Not "all are Ready", nor as many as before: old Node objects linger after their instance, and
-    # autoscaling and other troubles take nodes away meanwhile.
+    # autoscaling and other failures take nodes away meanwhile.
     # Self-managed groups have no label that tells them apart: a new node of any of them counts.
     until: >-
       result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid)

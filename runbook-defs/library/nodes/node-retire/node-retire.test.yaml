@@ -18,11 +18,11 @@ given:
     settled: { items: [{ ready: true, created: now }] }
     gone: {}
     placed: {}
-  people: [{ at: retire, by: hanako, approve: true }]
+  responders: [{ at: retire, by: hanako, approve: true }]
 cases:
   - name: diagnose says what the node reports and changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, message: "n1 (in an Auto Scaling group): it is short of disk space", ran: [], asked: [] }
   - name: the new node comes first, and the group ends at its old size
     expect:
@@ -33,13 +33,13 @@ cases:
         terminate: { node: n1, decrement: true }
   - name: a group that autoscaling has grown meanwhile is not shrunk
     answers: { group-same-size/latest: { autoScalingGroups: [{ desiredCapacity: 8 }] } }
-    more-people: [{ at: ahead.0/grow, by: taro, choose: abort, reason: the guard holds the run }]
+    more-responders: [{ at: ahead.0/grow, by: taro, choose: abort, reason: the guard holds the run }]
     expect: { outcome: aborted, ran: [] }
   - name: a group that has grown while the run was held is not shrunk by a retry
     answers:
       group-same-size/latest: [{ autoScalingGroups: [{ desiredCapacity: 5 }] }, { autoScalingGroups: [{ desiredCapacity: 10 }] }]
       grow: [{ error: denied }, {}]
-    more-people:
+    more-responders:
       - { at: ahead.0/grow, by: taro, choose: retry, after: 20m }
       - { at: ahead.0/grow, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
@@ -51,28 +51,28 @@ cases:
   - name: a blocked drain that is aborted uncordons the node
     params: { surge: false }
     answers: { evict: { blocked: [{ pod: db-0 }] } }
-    more-people: [{ at: drain/assert-1, by: taro, choose: abort, reason: the budget is right }]
+    more-responders: [{ at: drain/assert-1, by: taro, choose: abort, reason: the budget is right }]
     expect: { outcome: aborted, ran: [drain/close, drain/evict], undone: [drain/close] }
-  - name: nothing is retired while many nodes are ill
+  - name: nothing is retired while many nodes are unhealthy
     answers: { nodes-mostly-ready/nodes: { items: [{}, {}, { ready: true }] } }
-    more-people: [{ at: retire, by: taro, choose: abort, reason: the zone is down }]
+    more-responders: [{ at: retire, by: taro, choose: abort, reason: the zone is down }]
     expect: { outcome: aborted, ran: [] }
-  - name: a node that goes while people think needs nothing
+  - name: a node that goes before approval needs nothing
     answers: { node-still-there/nodes: [{ items: [{ instanceId: i-1 }] }, {}] }
     expect: { outcome: no-action, message: is gone, ran: [] }
   - name: an instance outside the cluster is left alone
     params: { node: i-2 }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
   - name: Karpenter retires its own node
     answers:
       object: { instanceId: i-1, labels: { karpenter.sh/nodepool: general } }
       claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n1 } }] }
-    people: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
+    responders: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
     expect: { outcome: done, ran: [other/release] }
   - name: a hybrid node is uncordoned if the run is aborted
     answers: { object: {}, gone: { error: denied } }
-    people:
+    responders:
       - { at: other/empty, by: hanako, approve: true }
       - { at: other/machine, by: taro, answer: {} }
       - { at: other/gone, by: taro, choose: abort, reason: cannot be verified }
@@ -92,5 +92,5 @@ cases:
   - name: the node stays while its logs are not saved
     params: { logBucket: evidence }
     answers: { logs: { ok: false, message: no agent } }
-    people: [{ at: saved, by: taro, choose: abort, reason: the logs are needed }]
+    responders: [{ at: saved, by: taro, choose: abort, reason: the logs are needed }]
     expect: { outcome: aborted, ran: [logs], asked: [], inputs: { logs: { node: n1, bucket: evidence } } }

@@ -3,8 +3,8 @@ title: Retire a node that still works
 category: node
 owner: "@platform-sre"
 summary: >-
-  For a node that flaps, fills its disk or that AWS will retire or take back as Spot. Once a person agrees, drains it and
-  terminates its instance. A self-managed group with room gets the new node first. With logBucket it saves the node's logs before it asks.
+  For a node that flaps or fills its disk, or that AWS will retire or reclaim as Spot. After approval, drains it and terminates its
+  instance. A self-managed group with room starts the new node first. With logBucket it saves the node's logs before asking for approval.
 symptoms: [node flaps, kubelet is slow, node disk is full, instance retirement is scheduled, Spot interruption]
 target: cluster
 premise:                                  # checked again after approval; if false, the run ends
@@ -12,7 +12,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   node: { type: name, description: Name or instance id of the node }
   surge: { type: bool, default: true, description: "Start the new node before the drain, where that is possible" }
-  logBucket: { type: string, default: "", max: 63, description: Where the EKS node monitoring agent saves its logs; empty saves none }
+  logBucket: { type: string, default: "", max: 63, description: The bucket for logs from the EKS node monitoring agent; empty saves no logs }
   steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready }
 triggers:
   - source: alertmanager
@@ -46,10 +46,10 @@ preflight:
     keep: { name: "result.items.filter(n, params.node in [n.name, n.instanceId]).map(n, n.name)[?0].orValue('')" }
   - id: stranger
     when: steps.found.name == ""
-    finish: { outcome: no-action, message: "${params.node} is no node of ${target.name}." }
-  - { id: survey, title: Look at the node, run: node-survey, with: { node: "${steps.found.name}" } }
+    finish: { outcome: no-action, message: "${params.node} is not a node of ${target.name}." }
+  - { id: survey, title: Check the node, run: node-survey, with: { node: "${steps.found.name}" } }
   - id: group
-    title: Has its Auto Scaling group room for one more?
+    title: Does its Auto Scaling group have room for one more?
     when: params.surge && steps.survey.provisioner == "auto-scaling-group"   # EKS owns the size of a managed one
     action: aws.call
     with: { service: autoscaling, operation: DescribeAutoScalingGroups, limit: 1000 }
@@ -66,9 +66,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${vars.node} (${steps.survey.kindInWords.en}): ${steps.survey.conditionsInWords.en}. It would
-        ${size(vars.roomy) > 0 ? "start a new node first, " : ""}evict ${counted(steps.survey.pods, "pod")} and remove the node.
-        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}. Look at the node's events.
+        ${vars.node} (${steps.survey.kindInWords.en}): ${steps.survey.conditionsInWords.en}. It would ${size(vars.roomy) > 0 ?
+        "start a new node first, " : ""}evict ${counted(steps.survey.pods, "pod")} and remove the node. Pods that may block the
+        drain or lose data: ${steps.survey.obstaclesInWords.en}. Check the node's events.
 
 protect:
   - id: events
@@ -97,14 +97,14 @@ act:
         steps:
           - id: grow
             title: One more instance in the group
-            guards:                       # else the size that was read before the approval might shrink it
+            guards:                       # otherwise the size that was read before the approval might shrink it
               - group-same-size: { group: "${own.name}", size: "${own.size}" }
             action: aws.call
             with:
               service: autoscaling
               operation: SetDesiredCapacity
               params: { autoScalingGroupName: "${own.name}", desiredCapacity: "${own.size + 1}" }
-            undo: { none: "The extra node stays, since a smaller size would terminate some node without a drain." }
+            undo: { none: "The extra node stays, because reducing the size would terminate a node without a drain." }
           - id: joined                    # no label tells self-managed groups apart: a node of any of them counts
             title: The new node is Ready
             action: kubernetes.list

@@ -1,5 +1,5 @@
 guard: node-still-there
-title: The node is there, and nobody removes it yet
+title: The node exists and is not being removed
 parameters:
   node: { type: name, description: Its name or instance id }
 steps:

@@ -1,5 +1,5 @@
 guard: instance-is-off
-title: EC2 says that the instance is stopped or terminated
+title: EC2 reports that the instance is stopped or terminated
 parameters:
   instance: { type: string, description: Its id }
 steps:

@@ -6,7 +6,7 @@ symptoms.2: Multi-Attach エラー
 symptoms.3: インスタンスが停止している
 parameters.node: 停止したノード
 node.title: ${params.node} のインスタンスを確認
-assert-1.message: ${params.node} は EC2 インスタンスではないため、停止は人が確認する必要があります。
+assert-1.message: ${params.node} は EC2 インスタンスではないため、停止は手動で確認する必要があります。
 power.title: インスタンスが停止しているか確認
 assert-2.message: ${steps.node.instanceId} は ${steps.power.is} です。いま Pod を別のノードで起動すると、ボリュームに二重に書き込むおそれがあります。先にインスタンスを停止するか、node-replace を使ってください。
 finding.message: ${params.node} の ${steps.node.instanceId} は ${steps.power.is} です。実行するとノードを out-of-service にし、Pod の削除とボリュームのデタッチが行われます。誰が停止したか、${steps.node.zone} のほかのノードに空きがあるかを確認してください。

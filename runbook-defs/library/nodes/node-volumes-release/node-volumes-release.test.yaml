@@ -8,26 +8,26 @@ given:
     aws.call: { reservations: [{ instances: [{ state: { name: stopped } }] }] }
     record: {}
     detached: [{ items: [{ nodeName: n1 }] }, { items: [{ nodeName: n2 }] }]
-  people: [{ at: taint, by: hanako, approve: true }, { at: taint, by: taro, approve: true }]
+  responders: [{ at: taint, by: hanako, approve: true }, { at: taint, by: taro, approve: true }]
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, message: i-1 of n1 is stopped, ran: [] }
   - name: a stopped node is marked out of service
     expect: { outcome: done, ran: [taint] }
   - name: an instance that EC2 does not show is not taken for stopped
     answers: { power: {} }
-    people: []
+    responders: []
     expect: { outcome: refused, message: two writers, ran: [] }
-  - name: an instance that was started while people thought is left alone
+  - name: an instance that was started before approval is left alone
     answers: { instance-is-off/instance: { reservations: [{ instances: [{ state: { name: pending } }] }] } }
-    more-people: [{ at: taint, by: taro, choose: abort, reason: it boots }]
+    more-responders: [{ at: taint, by: taro, choose: abort, reason: it boots }]
     expect: { outcome: aborted, ran: [] }
   - name: a node that is Ready again needs nothing
     answers: { node-not-ready/node: [{ ready: false }, { ready: true }] }
     expect: { outcome: no-action, message: Ready again, ran: [] }
   - name: an abort takes the taint away
     answers: { detached: { error: denied } }
-    more-people: [{ at: detached, by: taro, choose: abort, reason: cannot be verified }]
+    more-responders: [{ at: detached, by: taro, choose: abort, reason: cannot be verified }]
     expect: { outcome: aborted, undone: [taint] }

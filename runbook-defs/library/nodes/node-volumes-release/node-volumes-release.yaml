@@ -3,9 +3,9 @@ title: Free the pods and volumes of a node that is switched off
 category: node
 owner: "@platform-sre"
 summary: >-
-  Pods of a StatefulSet stay Terminating on a dead node, and keep their volumes. Once EC2 confirms that the
-  instance is off and people agree, marks the node out of service, so that they start elsewhere.
-  The taint stays: remove it before the machine is used again.
+  Pods of a StatefulSet stay Terminating on a dead node and keep their volumes. Once EC2 confirms that the instance is
+  off, the runbook asks for approval and marks the node out of service, so that the pods start elsewhere. The taint
+  stays: remove it before the machine is used again.
 symptoms: [pod stuck Terminating on a dead node, Multi-Attach error, instance is stopped]
 target: cluster
 lock: node/${params.node}
@@ -20,7 +20,7 @@ preflight:
     action: kubernetes.get
     with: { kind: Node, name: "${params.node}" }
   - assert: steps.node.instanceId != ""
-    message: ${params.node} is no EC2 instance, so only a person can prove that it is off.
+    message: ${params.node} is not an EC2 instance, so you must confirm manually that it is off.
   - id: power
     title: Is the instance off?
     action: aws.call
@@ -37,9 +37,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${steps.node.instanceId} of ${params.node} is ${steps.power.is}. It would mark the node out of service,
-        which deletes its pods and detaches their volumes. Look at who stopped it, and whether
-        another node in ${steps.node.zone} has room.
+        ${steps.node.instanceId} of ${params.node} is ${steps.power.is}. It would mark the node out of service, which
+        deletes its pods and detaches their volumes. Check who stopped it, and whether another node in
+        ${steps.node.zone} has room.
 
 protect:
   - id: record

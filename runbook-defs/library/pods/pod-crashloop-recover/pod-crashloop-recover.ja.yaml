@@ -5,7 +5,7 @@ summary: >-
   setting を指定すると、先に ConfigMap の値を戻します。いずれも承認が必要です。
   メモリ不足と GitOps のリリースは専用のランブックに引き継ぎます。
   ConfigMap・Secret・イメージの欠落、プローブの失敗、ノード障害は手作業で対応します。依存先の疎通確認は行いません。
-  変更後も失敗が続く場合は、変更を残したまま人の判断を待ちます。
+  変更後も失敗が続く場合は、変更を残したまま担当者の判断を待ちます。
 symptoms.1: CrashLoopBackOff
 symptoms.2: Pod が再起動を繰り返す
 symptoms.3: Pod が Ready にならない

@@ -50,7 +50,7 @@ cases:
           previousImages: ["111122223333.dkr.ecr.eu-west-1.amazonaws.com/shop/api:1.7"] },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ecr: {}
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
     expect: { outcome: done, ran: [back/deployment], inputs: { back/deployment: { name: api, toRevision: 40 } } }
 
@@ -60,7 +60,7 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -76,7 +76,7 @@ cases:
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
       seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
@@ -92,7 +92,7 @@ cases:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -106,7 +106,7 @@ cases:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    people:
+    responders:
       - { at: restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [restart/deployment] }
 
@@ -115,7 +115,7 @@ cases:
       app:
         { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    people:
+    responders:
       - { at: restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [restart/statefulSet] }
 
@@ -124,22 +124,22 @@ cases:
       app:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    people:
+    responders:
       - { at: restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [restart/daemonSet] }
 
   - name: a rollout that stops too many pods is refused
     answers:
       workload-may-roll/current: { rolls: true, available: 2, kept: 0, needed: 2, release: { revision: 41 } }
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
       - { at: back, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
-  - name: the pods recover while people think
+  - name: the pods recover before approval
     answers:
       workload-fails/latest: [{ failing: 1 }, { failing: 0 }]
-    people:
+    responders:
       - { at: back, by: hanako, approve: true }
     expect: { outcome: no-action, message: "fails any more", ran: [] }
 
@@ -155,7 +155,7 @@ cases:
           fault: { pod: api-1, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
     expect: { outcome: handed-over, message: "exit 137, limit 256Mi", ran: [] }
 
-  - name: a fault of one node is left to a person
+  - name: a fault of one node is handed over
     answers:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, onlyNode: n1, release: { revision: 41, previous: 40,
@@ -170,14 +170,14 @@ cases:
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
     expect: { outcome: handed-over, message: "through argocd shop", ran: [] }
 
-  - name: a missing Secret is left to a person
+  - name: a missing Secret is handed over
     answers:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CreateContainerConfigError, message: secret db not found } }
     expect: { outcome: handed-over, message: "secret db not found", ran: [] }
 
-  - name: a failing probe is left to a person
+  - name: a failing probe is handed over
     answers:
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
@@ -185,7 +185,7 @@ cases:
       events: { events: [{ message: Container api failed liveness probe }] }
     expect: { outcome: handed-over, message: "probe kills api-1", ran: [] }
 
-  - name: a single pod is left to a person
+  - name: a single pod is handed over
     answers:
       app:
         { workload: Pod/api, desired: 3, failing: 1, release: { revision: 0 },
@@ -206,10 +206,10 @@ cases:
     params: { setting: api/POOL, value: "20" }
     expect: { outcome: done, message: "api/POOL, which api-1 uses, has another value", ran: [] }
 
-  - name: a value is put back in place of a rollback, and an undo sets the one from before
+  - name: a value is put back instead of a rollback, and an undo sets the one from before
     params: { setting: api/POOL, value: "20" }
     answers: { ready: { error: denied } }
-    people:
+    responders:
       - { at: config/put, by: hanako, approve: true }
       - { at: restart, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
@@ -221,7 +221,7 @@ cases:
     params: { setting: api/REGION, value: tokyo }
     answers:
       app: { workload: Deployment/api, failing: 1, release: { revision: 41 }, fault: { pod: api-1, status: CreateContainerConfigError } }
-    people:
+    responders:
       - { at: config/put, by: hanako, approve: true }
       - { at: restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [config/put, restart/deployment] }

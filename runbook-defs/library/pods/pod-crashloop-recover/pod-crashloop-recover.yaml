@@ -3,11 +3,11 @@ title: Recover pods that keep crashing
 category: pods
 owner: "@platform-sre"
 summary: >-
-  Finds out why the pods of a workload crash, and seals their logs. If a new release is the cause it rolls back; if
-  nothing explains it, it restarts the pods. With "setting" it first puts a value of a ConfigMap back. A person approves
-  each. Lack of memory and releases by GitOps go to their own runbooks. A missing ConfigMap, Secret or image, a failing
-  probe and a bad node are left to a person. It does not probe what the workload depends on.
-  If the pods still fail afterwards, the change stays and the run waits for a person.
+  Finds out why the pods of a workload crash, and saves their logs as evidence. If a new release is the cause, it rolls
+  back; if it finds no cause, it restarts the pods. With "setting" it first restores a ConfigMap value. Each change
+  needs approval. Out-of-memory failures and GitOps releases are handed over to their own runbooks. A missing ConfigMap,
+  Secret or image, a failing probe and a bad node need manual work. It does not probe the workload's dependencies. If
+  the pods still fail afterwards, the change stays and the run is held.
 symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
 target: cluster
 max-duration: 45m
@@ -19,9 +19,9 @@ parameters:
     type: string
     pattern: (Deployment|StatefulSet|DaemonSet|Pod)/[-a-z0-9.]+
     description: Such as Deployment/api, or Pod/NAME for the workload of that pod
-  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A release within this time is suspected }
-  setting: { type: string, default: "", pattern: "([-a-z0-9.]+/[-.\\w]+)?", description: CONFIGMAP/KEY that was changed for the worse }
-  value: { type: text, optional: true, max: 8000, description: Its good value from Git or a backup; never a credential }
+  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A release within this time is suspected as the cause }
+  setting: { type: string, default: "", pattern: "([-a-z0-9.]+/[-.\\w]+)?", description: CONFIGMAP/KEY that has a bad value }
+  value: { type: text, optional: true, max: 8000, description: "The correct value, from Git or a backup; never a credential" }
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long it must stay healthy }
 triggers:
@@ -65,7 +65,7 @@ decide:
       with: { namespace: "${params.namespace}", workload: "${vars.name}" }
   - id: oneNode
     when: steps.app.onlyNode != ""
-    finish: { outcome: handed-over, message: "${vars.name} fails only on ${steps.app.onlyNode}. Look at that node." }
+    finish: { outcome: handed-over, message: "${vars.name} fails only on ${steps.app.onlyNode}. Check that node." }
   - id: gitOps                            # the tool would bring the release back at once
     when: vars.badRelease && steps.app.managedBy.tool in ["argocd", "flux", "controller"]
     finish:
@@ -80,18 +80,18 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.fault.pod} cannot start: ${vars.fault.status} ${vars.fault.message}. A restart would not help.
-        Look at its events, and bring back the missing ConfigMap, Secret, image, volume or node. For a missing key give "setting".
+        ${vars.fault.pod} cannot start: ${vars.fault.status} ${vars.fault.message}. A restart would not help. Check its events,
+        and bring back the missing ConfigMap, Secret, image, volume or node. For a missing key specify "setting".
   - id: killed
     when: '!vars.badRelease && params.setting == "" && (steps.proof.killedByProbe || vars.fault.status == "Running" && vars.fault.restarts == 0)'
-    finish: { outcome: handed-over, message: "A probe kills ${vars.fault.pod}, or keeps it from being Ready. Look at its timeout, and at what it calls." }
+    finish: { outcome: handed-over, message: "A probe kills ${vars.fault.pod}, or keeps it from being Ready. Check its timeout, and what it calls." }
   - id: single
     when: vars.name.startsWith("Pod/")
     finish:
       outcome: handed-over
       message: >-
-        ${vars.name} fails with exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}.
-        It belongs to no Deployment, StatefulSet or DaemonSet. Look at what started it.
+        ${vars.name} fails with exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It belongs to no Deployment,
+        StatefulSet or DaemonSet. Check what started it.
   - id: checks
     when: vars.badRelease
     run: release-checks
@@ -101,22 +101,22 @@ decide:
     finish:
       outcome: done
       message: >-
-        The new revision ${vars.release.revision} of ${vars.name} fails since the deployment at ${vars.release.at}:
-        ${vars.fault.status}, exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would roll back to
-        revision ${vars.release.previous}. Look at what changed: ${listed(vars.release.differences.join("; "), "nothing that Tasuki may show")}
+        The new revision ${vars.release.revision} of ${vars.name} fails since the deployment at ${vars.release.at}: ${vars.fault.status},
+        exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would roll back to revision ${vars.release.previous}. Check what
+        changed: ${listed(vars.release.differences.join("; "), "nothing that Tasuki may show")}
   - id: finding
     when: run.mode == "diagnose" && params.setting == ""
     finish:
       outcome: done
       message: >-
-        ${steps.app.failing} of ${counted(steps.app.desired, "pod")} of ${vars.name} fail, and no new release explains it:
-        exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would restart them. Look first at what
-        they depend on, and at changed ConfigMaps ("setting" puts a value back). Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
+        ${steps.app.failing} of ${counted(steps.app.desired, "pod")} of ${vars.name} fail, and no new release explains it: exit
+        ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would restart them. First check their dependencies and changed ConfigMaps
+        ("setting" restores a value). Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
 
 act:
   - lock: workload/${params.namespace}/${vars.name}
     steps:
-      - id: config                        # asks first
+      - id: config                        # needs approval
         when: params.setting != ""
         run: workload-setting-restore
         with: { namespace: "${params.namespace}", pod: "${vars.fault.pod}", setting: "${params.setting}", value: "${params.value}" }
@@ -142,4 +142,4 @@ act:
         run: workload-settle
         with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
   - id: mended
-    finish: { outcome: done, message: "${vars.name} is healthy. Make a rollback or a restored value at its source too." }
+    finish: { outcome: done, message: "${vars.name} is healthy. Apply the rollback or the restored value at its source too." }

@@ -9,16 +9,16 @@ steps:                                    # one for each kind, since permissions
     when: params.workload.startsWith("Deployment/")
     action: kubernetes.rollout
     with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}' }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
   - id: statefulSet
     title: Restart the StatefulSet
     when: params.workload.startsWith("StatefulSet/")
     action: kubernetes.rollout
     with: { op: restart, kind: StatefulSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}' }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
   - id: daemonSet
     title: Restart the DaemonSet
     when: params.workload.startsWith("DaemonSet/")
     action: kubernetes.rollout
     with: { op: restart, kind: DaemonSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}' }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }

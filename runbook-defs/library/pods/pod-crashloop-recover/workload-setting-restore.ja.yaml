@@ -1,6 +1,6 @@
 texts: ja
 title: 承認後に ConfigMap の値を 1 つ復元
-summary: Kubernetes は ConfigMap の履歴を持たないため、値は人が指定します。取り消すと実行前の値に戻しますが、追加したキーは削除せず、Pod も再起動しません。
+summary: Kubernetes は ConfigMap の履歴を持たないため、値は担当者が指定します。取り消すと実行前の値に戻しますが、追加したキーは削除せず、Pod も再起動しません。
 parameters.namespace: Namespace
 parameters.pod: この ConfigMap を使っているはずの Pod
 parameters.setting: ConfigMap名/キー

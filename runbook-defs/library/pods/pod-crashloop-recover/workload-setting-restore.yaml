@@ -1,15 +1,15 @@
 block: workload-setting-restore
-title: Ask, and put one value of a ConfigMap back
+title: Restore one ConfigMap value after approval
 summary: >-
-  Kubernetes keeps no history of ConfigMaps, so a person gives the value. An undo sets the value from before the run,
-  but removes no key that was missing, and restarts no pod.
+  Kubernetes keeps no history of ConfigMaps, so the requester provides the value. An undo sets the value from before the
+  run, but removes no key that was missing, and restarts no pod.
 parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: A pod that has to use the ConfigMap }
   setting: { type: string, description: CONFIGMAP/KEY }
-  value: { type: text, optional: true, max: 8000, description: The good value }
+  value: { type: text, optional: true, max: 8000, description: The correct value }
 steps:
-  - { id: given, assert: params.value.hasValue(), message: 'Give the good "value" of ${params.setting}.' }
+  - { id: given, assert: params.value.hasValue(), message: 'Specify the good "value" of ${params.setting}.' }
   - set: { name: 'params.setting.split("/")[0]', key: 'params.setting.split("/")[1]', good: 'params.value.orValue("")' }
   - id: user
     title: Which ConfigMaps does the pod use?
@@ -39,9 +39,9 @@ steps:
   - id: elsewhere
     when: steps.was.atSource
     finish: { outcome: handed-over, message: "${vars.name} is immutable, or Argo CD or Flux manages it. Revert it in Git." }
-  - id: visible                           # an undo would write the mark in place of the credential
+  - id: visible                           # an undo would write the mark instead of the credential
     assert: '!steps.was.text.contains("(hidden)")'
-    message: ${params.setting} holds a credential, which Tasuki hides and could not put back. Set it by hand.
+    message: ${params.setting} holds a credential, which Tasuki hides and could not put back. Set it manually.
   - id: differs
     assert: '!steps.was.exists || steps.was.text != vars.good'
     message: ${params.setting} has that value already. Start without "setting" to restart the pods.
@@ -51,18 +51,18 @@ steps:
       outcome: done
       message: >-
         ${params.setting}, which ${params.pod} uses, ${steps.was.exists ? "has another value" : "is missing"}. It would set your value
-        and restart the pods. Look at who changed it, and at which other workloads use ${vars.name}.
+        and restart the pods. Check who changed it, and which other workloads use ${vars.name}.
   - id: put
     title: Set ${params.setting}
     gate: >-
-      Set ${params.setting} to the given value? Every workload that uses ${vars.name} gets it.${
-      steps.was.exists ? "" : " The key is missing now, and an undo does not remove it."} The restart is asked next.
+      Set ${params.setting} to the given value? Every workload that uses ${vars.name} gets it.${ steps.was.exists ? "" :
+      " The key is missing now, and an undo does not remove it."} The restart needs another approval.
     action: kubernetes.patch
     with: { kind: ConfigMap, namespace: "${params.namespace}", name: "${vars.name}", uid: "${steps.was.uid}",
             patch: { data: { "${vars.key}": "${vars.good}" } } }
     undo:
       - id: setBack
-        title: Set the value from before the run
+        title: Restore the previous value
         when: steps.was.exists
         action: kubernetes.patch
         with: { kind: ConfigMap, namespace: "${input.namespace}", name: "${input.name}", uid: "${steps.was.uid}",

@@ -2,7 +2,7 @@ guard: memory-fits
 title: The cluster has room for more memory
 parameters:
   limitMi: { type: int, description: The new limit of one container in MiB }
-  moreMi: { type: int, description: What all its pods together request more in MiB }
+  moreMi: { type: int, description: "The additional memory that all its pods request, in MiB" }
 steps:
   - id: nodes
     action: kubernetes.list

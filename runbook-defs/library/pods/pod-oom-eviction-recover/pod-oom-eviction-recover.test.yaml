@@ -38,7 +38,7 @@ cases:
           managedBy: { tool: argocd, name: shop }, release: { revision: 41 },
           fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryRequestBytes: 268435456,
           memoryLimitBytes: 268435456 } }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
     expect:
       outcome: done
@@ -52,7 +52,7 @@ cases:
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
           memoryLimitBytes: 268435456 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -69,7 +69,7 @@ cases:
           memoryLimitBytes: 268435456 } }
       ready: { error: denied }
       seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: settle/unblock, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
@@ -86,7 +86,7 @@ cases:
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
           memoryLimitBytes: 268435456 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: settle/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -102,7 +102,7 @@ cases:
           managedBy: { tool: argocd, name: shop }, release: { revision: 41 },
           fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
       memory/deployment: { error: denied }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: memory/deployment, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, ran: [pause], undone: [pause] }
@@ -110,7 +110,7 @@ cases:
   - name: a limit that no node can give is refused
     answers:
       memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 536870912 }] }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
@@ -122,7 +122,7 @@ cases:
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
           memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
       memory-fits/pods: { items: [{ memoryRequestBytes: 7500000000 }] }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
@@ -130,19 +130,19 @@ cases:
   - name: a paused workload is refused
     answers:
       workload-may-roll/current: { rolls: false, release: { revision: 41 } }
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
       - { at: raise, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
-  - name: the pods recover while people think
+  - name: the pods recover before approval
     answers:
       workload-fails/latest: [{ failing: 1 }, { failing: 0 }]
-    people:
+    responders:
       - { at: raise, by: hanako, approve: true }
     expect: { outcome: no-action, message: "fails any more", ran: [] }
 
-  - name: a workload of Flux is left to a person
+  - name: a workload of Flux is handed over
     answers:
       find:
         { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
@@ -158,7 +158,7 @@ cases:
   - name: a crash has another cause
     answers:
       find: { fault: { ended: Error } }
-    expect: { outcome: no-action, message: "no memory kill", ran: [] }
+    expect: { outcome: no-action, message: "nor a memory kill", ran: [] }
 
   - name: diagnose explains an eviction
     mode: diagnose
@@ -175,11 +175,11 @@ cases:
           status: Evicted } }
       workload-fails/latest: { evicted: 2 }
       prune: { count: 2 }
-    people:
+    responders:
       - { at: evicted/prune, by: hanako, approve: true }
     expect: { outcome: done, ran: [evicted/prune], inputs: { evicted/prune: { selector: app=api } } }
 
-  - name: a node under pressure is left to a person
+  - name: a node under pressure is handed over
     answers:
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
@@ -210,7 +210,7 @@ cases:
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
-    people: [{ at: resize/pods, by: hanako, approve: true }]
+    responders: [{ at: resize/pods, by: hanako, approve: true }]
     expect:
       outcome: done
       ran: [resize/statefulSet]
@@ -223,7 +223,7 @@ cases:
         { workload: Deployment/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: resize/pods, by: hanako, approve: true }
       - { at: resize/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -237,7 +237,7 @@ cases:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: resize/pods, by: hanako, approve: true }
       - { at: resize/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -251,7 +251,7 @@ cases:
         { workload: DaemonSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
       ready: { error: denied }
-    people:
+    responders:
       - { at: resize/pods, by: hanako, approve: true }
       - { at: resize/healthy/ready, by: taro, choose: undo, reason: it did not help }
     expect:

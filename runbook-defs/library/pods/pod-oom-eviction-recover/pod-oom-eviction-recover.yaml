@@ -3,11 +3,11 @@ title: Recover pods that run out of memory or are evicted
 category: pods
 owner: "@platform-sre"
 summary: >-
-  If a container is killed at its memory limit, raises the limit by half once a person agrees, which replaces the pods.
-  The new limit stays, and Argo CD's auto-sync stays paused until you have put the limit into Git. With inPlace it resizes
-  only the running pods, also under Flux or an operator. If pods were evicted, asks to delete all its failed pods. For a node that is
-  still under pressure it proposes node-retire. If both happened, a run treats one: that of a running pod that is not Ready, else the later.
-  A leak is left to a person; for an autoscaler's maximum use pod-pending-resolve.
+  If a container is killed at its memory limit, raises the limit by 50 % after approval, which replaces the pods. The new limit stays, and
+  Argo CD's auto-sync stays paused until you have committed the limit to Git. With inPlace it resizes only the running pods, also under Flux
+  or an operator. If pods were evicted, it deletes all failed pods of the workload after approval. For a node that is still under pressure
+  it proposes node-retire. If both happened, a run handles one: the failure of a running pod that is not Ready, or otherwise the later one.
+  A memory leak needs manual work. For an autoscaler at its maximum, use pod-pending-resolve.
 symptoms: [OOMKilled, exit code 137, pods are evicted, node has memory or disk pressure]
 target: cluster
 max-duration: 1h
@@ -24,7 +24,7 @@ parameters:
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   steady: { type: duration, default: 30m, min: 5s, max: 1h, description: How long it must stay healthy }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute; no "start" only diagnoses
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute; no "start" only diagnoses
   - source: alertmanager                  # KubePodCrashLooping does not say why; pod-crashloop-recover hands over
     when: alert.name == "KubernetesContainerOomKiller"
     target: ${alert.labels.cluster}
@@ -42,7 +42,7 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     target: ${alert.labels.ClusterName}
     with: { namespace: "${alert.labels.Namespace}", workload: "Pod/${alert.labels.FullPodName}" }
 
-preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - id: find
     title: Read the workload, its pods and its releases
     action: kubernetes.workload
@@ -50,12 +50,12 @@ preflight:                                # a false assert undoes and ends the r
     on-failure: continue
   - id: nothing
     when: failure.find == "not-found"
-    finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Look at kubectl describe and kubectl top." }
+    finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Check kubectl describe and kubectl top." }
   - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read${failure.find == 'denied' ? ': access is denied' : ''}." }
   - set: { app: steps.find.value(), fault: steps.find.value().fault, owner: steps.find.value().managedBy }
   - id: other
     when: vars.fault.status != "Evicted" && (vars.fault.ended != "OOMKilled" || vars.app.lastRestart + duration("1h") < now)
-    finish: { outcome: no-action, message: "The last trouble of ${vars.app.workload} is no eviction, and no memory kill of the last hour." }
+    finish: { outcome: no-action, message: "The last failure of ${vars.app.workload} is neither an eviction nor a memory kill in the last hour." }
   - id: proof
     title: Save logs, manifest and events as evidence
     run: workload-evidence
@@ -75,8 +75,8 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended},
-        ${vars.oldMi == 0 ? "no limit, so look at the node " + vars.fault.node : "limit " + string(vars.oldMi) + "Mi"}. Set its resources at their source: Tasuki does not for a
+        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}, ${vars.oldMi == 0 ? "no limit, so
+        check the node " + vars.fault.node : "limit " + string(vars.oldMi) + "Mi"}. Set its resources at their source: Tasuki does not for a
         single pod, an init container, an unfinished rollout, or (without inPlace) Flux or an operator. ${vars.owner.name}
 
 act:
@@ -100,13 +100,13 @@ act:
     finish:
       outcome: done
       message: >-
-        Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi:
-        exit ${vars.fault.exitCode}, ${counted(vars.fault.restarts, "restart")}, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")} in this pod, last release at
-        ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Look at the memory graph: if it
-        only rises, that is a leak, and this only buys time.
+        Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi: exit
+        ${vars.fault.exitCode}, ${counted(vars.fault.restarts, "restart")}, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")} in
+        this pod, last release at ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Check the memory graph: if it only
+        rises, that is a leak, and this only buys time.
   - lock: workload/${vars.app.namespace}/${vars.app.workload}
     steps:
-      - id: resize                        # asks, and ends the run
+      - id: resize                        # needs approval, and ends the run
         when: params.inPlace
         run: workload-resize
         with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", container: "${vars.fault.container}",
@@ -141,5 +141,5 @@ act:
     finish:
       outcome: done
       message: >-
-        ${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment
-        takes it back. If Argo CD's auto-sync was paused, switch it on after that.
+        ${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment reverts
+        it. If Argo CD's auto-sync was paused, switch it on after that.

@@ -1,12 +1,12 @@
 block: workload-clear-evicted
-title: Clear evicted pods away, and end the run
-summary: While the node is still under pressure, that is left to a person, and the pods stay to be looked at.
+title: Delete evicted pods, and end the run
+summary: If the node is still under pressure, the run is handed over, and the pods are kept for inspection.
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Its kind and name }
   selector: { type: string, min: 1, max: 1000, description: Selects its pods }
   node: { type: name, description: The node that evicted a pod }
-  why: { type: string, description: What the node said }
+  why: { type: string, description: The node's eviction message }
 steps:
   - id: node                              # a list, since the node may be gone
     action: kubernetes.list
@@ -19,7 +19,7 @@ steps:
       outcome: handed-over
       message: >-
         ${params.node} still has ${steps.node.pressure.join(", ")} and evicts pods of ${params.workload}: ${params.why}
-        Look at which pods use more than they request; free its disk, add a node, or replace it with node-retire.
+        Check which pods use more than they request; free its disk, add a node, or replace it with node-retire.
       next: node-retire
       with: { node: "${params.node}" }
   - id: finding
@@ -27,8 +27,8 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete
-        its failed pods, evicted or not, and check their replacements. Look at the requests of the workload.
+        ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete its
+        failed pods, evicted or not, and check their replacements. Check the requests of the workload.
   - id: prune
     title: Delete the pods that have failed
     gate: The pressure on ${params.node} is over. Delete all pods of ${params.workload} that failed over 10 minutes ago, evicted or not?

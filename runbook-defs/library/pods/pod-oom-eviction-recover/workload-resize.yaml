@@ -1,5 +1,5 @@
 block: workload-resize
-title: Ask, raise the memory limit of the running pods in place, and end the run
+title: Raise the memory limit of the running pods in place after approval, and end the run
 summary: >-
   The template stays, so every new pod has the old limit again. Kubernetes 1.33 refuses to lower a limit in place, so
   there an undo fails: delete the pods instead.
@@ -9,7 +9,7 @@ parameters:
   container: { type: name, description: Name of the container }
   oldMi: { type: int, description: The present limit in MiB }
   newMi: { type: int, description: The new limit in MiB }
-  moreMi: { type: int, description: What all its pods together request more in MiB; 0 leaves the request }
+  moreMi: { type: int, description: "The additional memory that all its pods request, in MiB; 0 keeps the request" }
   steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
 steps:
   - set:                                  # limit and request
@@ -32,7 +32,7 @@ steps:
                 memoryLimit: "${vars.larger[0]}", memoryRequest: "${vars.larger[1]}", inPlace: true }
         undo:
           - id: deploymentUndo
-            title: Give the pods of the Deployment their limit from before
+            title: Restore the previous limit of the pods of the Deployment
             action: kubernetes.set-resources
             with: { kind: Deployment, namespace: "${params.namespace}", name: "${vars.name}", container: "${params.container}",
                     memoryLimit: "${vars.smaller[0]}", memoryRequest: "${vars.smaller[1]}", inPlace: true }
@@ -44,7 +44,7 @@ steps:
                 memoryLimit: "${vars.larger[0]}", memoryRequest: "${vars.larger[1]}", inPlace: true }
         undo:
           - id: statefulSetUndo
-            title: Give the pods of the StatefulSet their limit from before
+            title: Restore the previous limit of the pods of the StatefulSet
             action: kubernetes.set-resources
             with: { kind: StatefulSet, namespace: "${params.namespace}", name: "${vars.name}", container: "${params.container}",
                     memoryLimit: "${vars.smaller[0]}", memoryRequest: "${vars.smaller[1]}", inPlace: true }
@@ -56,7 +56,7 @@ steps:
                 memoryLimit: "${vars.larger[0]}", memoryRequest: "${vars.larger[1]}", inPlace: true }
         undo:
           - id: daemonSetUndo
-            title: Give the pods of the DaemonSet their limit from before
+            title: Restore the previous limit of the pods of the DaemonSet
             action: kubernetes.set-resources
             with: { kind: DaemonSet, namespace: "${params.namespace}", name: "${vars.name}", container: "${params.container}",
                     memoryLimit: "${vars.smaller[0]}", memoryRequest: "${vars.smaller[1]}", inPlace: true }

@@ -17,7 +17,7 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: deploymentUndo
-        title: Give the Deployment its revision from before the run
+        title: Restore the previous revision of the Deployment
         action: kubernetes.rollout
         with: { op: undo, kind: Deployment, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: statefulSet
@@ -29,7 +29,7 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: statefulSetUndo
-        title: Give the StatefulSet its revision from before the run
+        title: Restore the previous revision of the StatefulSet
         action: kubernetes.rollout
         with: { op: undo, kind: StatefulSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }
   - id: daemonSet
@@ -41,6 +41,6 @@ steps:                                    # one for each kind, since permissions
         container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
     undo:
       - id: daemonSetUndo
-        title: Give the DaemonSet its revision from before the run
+        title: Restore the previous revision of the DaemonSet
         action: kubernetes.rollout
         with: { op: undo, kind: DaemonSet, namespace: "${input.namespace}", name: "${input.name}", toRevision: "${params.from}" }

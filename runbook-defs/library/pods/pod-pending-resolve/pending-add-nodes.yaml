@@ -1,8 +1,8 @@
 block: pending-add-nodes
-title: Ask, and add nodes to a managed node group within its maximum
+title: Add nodes to a managed node group, up to its maximum, after approval
 parameters:
   nodegroup: { type: string, description: Its name }
-  percent: { type: int, description: By how much it grows }
+  percent: { type: int, description: How much to grow it }
 steps:
   - id: group
     action: aws.call
@@ -18,7 +18,7 @@ steps:
       ${listed(steps.group.issues, "none")}. Use asg-scale-recover.
   - id: grow
     title: Add nodes to ${params.nodegroup}
-    gate: Grow ${params.nodegroup} from ${vars.has} to ${counted(vars.wanted, "node")}? They cost money until somebody removes them.
+    gate: Grow ${params.nodegroup} from ${vars.has} to ${counted(vars.wanted, "node")}? They cost money until someone removes them.
     lock: nodes
     action: aws.call
     with:
@@ -29,5 +29,5 @@ steps:
         nodegroupName: ${params.nodegroup}
         scalingConfig:
           { minSize: "${steps.group.sizes.minSize}", maxSize: "${steps.group.sizes.maxSize}", desiredSize: "${vars.wanted}" }
-    undo: { none: Shrinking a group ends pods without regard to their disruption budgets. }
+    undo: { none: Shrinking a group terminates pods regardless of their disruption budgets. }
   - { id: grown, run: eks-update, with: { update: "${steps.grow.update.id}", nodegroup: "${params.nodegroup}" } }

@@ -1,7 +1,7 @@
 block: pending-state
-title: Which pods of a namespace wait, and for what
+title: Find which pods of a namespace are waiting, and why
 parameters:
-  namespace: { type: name, description: Where to look }
+  namespace: { type: name, description: The namespace to check }
 steps:
   - id: pods
     action: kubernetes.list

@@ -16,7 +16,7 @@ cases:
     expect: { outcome: done, ran: [], message: "refuse pods: pods=3." }
   - name: a quota is raised, and an undo sets it back
     answers: { placed: { error: denied } }
-    people:
+    responders:
       - { at: limits, by: hanako, approve: true }
       - { at: limits, by: taro, approve: true }
       - { at: placed, by: taro, choose: undo, reason: no help }
@@ -33,9 +33,9 @@ cases:
       group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
       grow: { update: { id: u1 } }
       update: { update: { status: Successful } }
-    people: [{ at: nodes/grow, by: hanako, approve: true }]
+    responders: [{ at: nodes/grow, by: hanako, approve: true }]
     expect: { outcome: done, ran: [nodes/grow], inputs: { nodes/grow: { params: { scalingConfig: { desiredSize: 8 } } } } }
-  - name: a taint is left to a person
+  - name: a taint is handed over
     params: { namespace: shop, nodegroup: web }
     answers:
       pods: { items: [{ name: api-1, phase: Pending }] }
@@ -43,16 +43,16 @@ cases:
     expect: { outcome: handed-over, ran: [], message: untolerated taint }
   - name: an autoscaler is raised, and an undo sets it back
     answers: { events: {}, placed: { error: denied } }
-    people: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
+    responders: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
     expect: { undone: [widen], inputs: { widen: { patch: { spec: { maxReplicas: 8 } } } } }
   - name: where nothing waits nothing is done
     answers: { events: {}, scalers: {} }
     expect: { outcome: no-action, ran: [] }
-  - name: the load falls while people think
+  - name: the load falls before approval
     answers:
       events: {}
       pending-still/latest/scalers: [{ items: [{ limited: true, maxReplicas: 5, currentReplicas: 5 }] }, {}]
-    people: [{ at: widen, by: hanako, approve: true }]
+    responders: [{ at: widen, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: waits any more }
   - name: an alert names its autoscaler
     alert: { name: KubeHpaMaxedOut, labels: { cluster: prod-a, namespace: shop, horizontalpodautoscaler: api } }

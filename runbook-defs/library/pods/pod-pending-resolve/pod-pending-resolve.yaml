@@ -3,10 +3,10 @@ title: Make room for pods that wait
 category: pods
 owner: "@platform-sre"
 summary: >-
-  Finds out what keeps the pods of a namespace from running. If people agree, it raises a ResourceQuota that is used up,
-  else adds nodes to the managed node group that you name, else raises an autoscaler that is at its maximum: one of
-  these in a run, by at most half. The change stays; put it into Git too. Taints, affinities, cordoned nodes and
-  volumes are named and left to a person. It deletes no pod and relaxes no disruption budget.
+  Finds out what keeps the pods of a namespace from running. After approval, it makes the first change that applies, by
+  at most 50 %: it raises an exhausted ResourceQuota, adds nodes to the managed node group that you specify, or raises
+  an autoscaler that is at its maximum. The change stays, so commit it to Git too. Taints, affinities, cordoned nodes
+  and volumes are reported but need manual work. It deletes no pods and relaxes no disruption budgets.
 symptoms:
   - pod stays Pending
   - FailedScheduling
@@ -19,10 +19,10 @@ lock: capacity/${params.namespace}
 premise:                                  # checked again after approval; if false, the run ends
   - pending-still: { namespace: "${params.namespace}" }
 parameters:
-  namespace: { type: name, description: Where pods wait }
+  namespace: { type: name, description: The namespace with the waiting pods }
   nodegroup: { type: string, default: "", max: 63, description: The managed node group that may grow }
   autoscaler: { type: string, default: "", max: 253, description: The HorizontalPodAutoscaler; empty for the first at its maximum }
-  percent: { type: int, default: 50, min: 1, max: 50, description: By how much to raise }
+  percent: { type: int, default: 50, min: 1, max: 50, description: "The increase, in percent" }
 triggers:
   - source: alertmanager
     when: >-
@@ -51,17 +51,17 @@ decide:
       outcome: handed-over
       message: >-
         ${counted(steps.it.waiting, "pod")} of ${params.namespace} find no node: ${listed(steps.it.scheduler, "no reason is given")}.
-        If room lacks, start again with "nodegroup", or look at why Karpenter or the Cluster Autoscaler adds none.
-        For a volume use pvc-bind-and-mount-recover. Else look at taints, affinities, and who cordoned nodes.
+        If there is no room, start again with "nodegroup", or check why Karpenter or the Cluster Autoscaler adds none. For a volume
+        use pvc-bind-and-mount-recover. Otherwise check taints, affinities, and who cordoned nodes.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         Limits of a quota that refuse pods: ${listed(vars.limits, "none")}. Pods that find no node: ${steps.it.waiting}
-        (${listed(steps.it.scheduler, "no complaint")}). Autoscalers at their maximum:
-        ${listed(vars.scalers.map(h, h.name), "none")}. It would add ${params.percent} % to the first of these.
-        Look at whether the demand is real, or a loop or a leak.
+        (${listed(steps.it.scheduler, "no complaint")}). Autoscalers at their maximum: ${listed(vars.scalers.map(h,
+        h.name), "none")}. It would add ${params.percent} % to the first of these. Check whether the demand is real, or
+        a loop or a leak.
 
 protect:
   - id: before
@@ -100,7 +100,7 @@ act:
   - id: widen
     title: Raise the autoscaler's maximum
     when: vars.cause == "autoscaler"
-    gate: Let ${vars.scalers[0].scales} have ${params.percent} % more pods? What it calls gets more load too.
+    gate: Let ${vars.scalers[0].scales} have ${params.percent} % more pods? Its dependencies get more load too.
     action: kubernetes.patch
     with: { kind: HorizontalPodAutoscaler, namespace: "${params.namespace}", name: "${vars.scalers[0].name}",
             patch: { spec: { maxReplicas: "${(vars.scalers[0].maxReplicas * (100 + params.percent) + 99) / 100}" } } }
@@ -113,7 +113,7 @@ act:
 
 verify:
   - id: placed
-    title: The pods that lacked are there, and each has a node
+    title: The missing pods exist, and each has a node
     action: kubernetes.list
     with: { kind: Pod, namespace: "${params.namespace}", limit: 5000 }
     keep:

@@ -1,7 +1,7 @@
 guard: access-key-active
 title: The access key is still active
 parameters:
-  key: { type: string, description: Its id; the guard holds for a temporary key and for none }
+  key: { type: string, description: Its id; the check is skipped for a temporary key or an empty id }
 steps:
   - when: params.key.startsWith("AKIA")
     steps:

@@ -31,34 +31,34 @@ cases:
     expect: { outcome: done, ran: [], message: "is not known; search the trail's logs. It would revoke all sessions" }
   - name: a role that is denied everything is said to get no new session that works
     params: { identity: role/api, key: "", denyAll: true }
-    people: [ { at: deny, by: hanako, approve: true }, { at: deny, by: taro, approve: true } ]
+    responders: [ { at: deny, by: hanako, approve: true }, { at: deny, by: taro, approve: true } ]
     expect: { outcome: handed-over, ran: [deny], message: "All sessions, old and new," }
   - name: a key is deactivated
-    people: [ { at: deactivate, by: hanako, approve: true } ]
+    responders: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [deactivate], inputs: { deactivate: { user: ci } } }
   - name: a key that made a session gets its user denied, and later calls are noticed
     answers:
       did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] }
       later/regions.0/calls: { events: [ { eventName: CreateUser, cloudTrailEvent: "{}" } ] }
-    people:
+    responders:
       - { at: deactivate, by: hanako, approve: true }
       - { at: deny, by: hanako, approve: true }
       - { at: deny, by: taro, approve: true }
     expect: { outcome: handed-over, ran: [deactivate, deny], message: "still succeed: CreateUser" }
-  - name: without CloudTrail it asks to deny everything, and a no keeps the key inactive
+  - name: without CloudTrail it asks to deny everything, and a denied request keeps the key inactive
     answers: { did/regions.0/calls: { error: denied } }
-    people:
+    responders:
       - { at: deactivate, by: hanako, approve: true }
       - { at: deny, by: hanako, approve: false, reason: payments use it }
     expect: { outcome: handed-over, ran: [deactivate], undone: [] }
   - name: the sessions of a role are revoked
     params: { identity: role/api, key: "" }
-    people: [ { at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true } ]
+    responders: [ { at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true } ]
     expect: { outcome: handed-over, ran: [revoke], message: was not watched }
-  - name: an undo frees user and key only on a person's order
+  - name: an undo frees user and key only when a responder orders it
     params: { denyAll: true }
     answers: { simulated: { error: denied } }
-    people:
+    responders:
       - { at: deactivate, by: hanako, approve: true }
       - { at: deny, by: hanako, approve: true }
       - { at: deny, by: taro, approve: true }
@@ -71,7 +71,7 @@ cases:
   - name: an undo gives a role its sessions back
     params: { identity: role/api, key: "" }
     answers: { simulated: { error: denied } }
-    people:
+    responders:
       - { at: revoke, by: hanako, approve: true }
       - { at: revoke, by: taro, approve: true }
       - { at: denied/simulated, by: taro, choose: undo, reason: false alarm }
@@ -80,7 +80,7 @@ cases:
   - name: the guard refuses Tasuki's own role
     params: { identity: role/tasuki, key: "" }
     answers: { who/role: { role: { arn: "arn:aws:iam::111122223333:role/ops/tasuki" } } }
-    people:
+    responders:
       - { at: revoke, by: hanako, approve: true }
       - { at: revoke, by: taro, approve: true }
       - { at: revoke, by: taro, choose: abort, after: 1m, reason: our own }
@@ -88,24 +88,24 @@ cases:
   - name: the key of another user is refused
     params: { identity: user/hanako }
     expect: { outcome: refused, ran: [], message: belongs to ci }
-  - name: root is left to a person
+  - name: root is handed over
     params: { identity: root }
     expect: { outcome: handed-over, ran: [], message: call AWS Support. In Identity Center }
-  - name: somebody deactivates the key while people think
+  - name: someone deactivates the key before approval
     answers:
       access-key-active/keys:
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
-    people: [ { at: deactivate, by: hanako, approve: true } ]
+    responders: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: no-action, message: inactive already, ran: [] }
   - name: its own deactivation of the key does not end the run before the denial
     answers:
       did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] }
-      access-key-active/keys:             # read before and after the first question
+      access-key-active/keys:             # read before and after the first approval request
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Active } ] }
         - { accessKeyMetadata: [ { accessKeyId: AKIAIOSFODNN7EXAMPLE, status: Inactive } ] }
-    people:
+    responders:
       - { at: deactivate, by: hanako, approve: true }
       - { at: deny, by: hanako, approve: true }
       - { at: deny, by: taro, approve: true }
@@ -116,19 +116,19 @@ cases:
     expect: { starts: { start: propose, params: { key: AKIAIOSFODNN7EXAMPLE } } }
   - name: a role that the key assumed is handed over
     answers: { did/regions.0/calls: { events: [ { eventName: AssumeRole, cloudTrailEvent: "{}" } ] } }
-    people: [ { at: deactivate, by: hanako, approve: true } ]
+    responders: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [deactivate], message: "access: AssumeRole." }
-  - name: a session that was made while people decided is handed over
+  - name: a session that was made before approval is handed over
     answers: { meanwhile/regions.0/calls: { events: [ { eventName: GetSessionToken, cloudTrailEvent: "{}" } ] } }
-    people: [ { at: deactivate, by: hanako, approve: true } ]
+    responders: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [deactivate], message: "access: GetSessionToken." }
   - name: a watch that fails is handed over
     answers: { later/regions.0/calls: { error: denied } }
-    people: [ { at: deactivate, by: hanako, approve: true } ]
+    responders: [ { at: deactivate, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [deactivate], message: "not fully read: us-east-1" }
   - name: a denial of the user also contains their federation token
     answers: { did/regions.0/calls: { events: [ { eventName: GetFederationToken, cloudTrailEvent: "{}" } ] } }
-    people:
+    responders:
       - { at: deactivate, by: hanako, approve: true }
       - { at: deny, by: hanako, approve: true }
       - { at: deny, by: taro, approve: true }
@@ -138,7 +138,7 @@ cases:
     answers:
       who/role: { role: { arn: "arn:aws:iam::111122223333:role/OrganizationAccountAccessRole" } }
       identity-untouchable/caller: { account: "111122223333" }
-    people:
+    responders:
       - { at: revoke, by: hanako, approve: true }
       - { at: revoke, by: taro, approve: true }
       - { at: revoke, by: taro, choose: abort, after: 1m, reason: the guard holds the run }

@@ -3,13 +3,14 @@ title: Contain a stolen access key, user or role
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves what the identity did. Then, asking each time, it deactivates a user's key, or revokes a role's sessions. It also denies a user everything if no
-  lasting key is named, the key made credentials, or not all calls can be read (IAM's need us-east-1 among the account's regions). With denyAll it denies
-  any user or role everything. Nothing is deleted, and containment stays until a person lifts it. Root, Identity Center, SCPs and removing what the
-  attacker made are left to a person; for Kubernetes use kubernetes-access-revoke.
+  Saves what the identity did. Then, with an approval for each change, it deactivates a user's key or revokes a role's sessions. It also
+  denies a user everything if no long-term key is specified, the key created credentials, or not all API calls can be read (IAM calls need
+  us-east-1 among the account's regions). With denyAll it denies any user or role everything. Nothing is deleted, and the containment stays
+  until a responder lifts it. Root, Identity Center, SCPs and removing what the attacker created need manual work. For Kubernetes, use
+  kubernetes-access-revoke.
 symptoms: [access key was leaked, API calls from an unknown address, credentials of a role were stolen]
 target: account
-max-duration: 6h                          # waits, holds and waiting for people do not count
+max-duration: 6h                          # waits, holds and waiting for responders do not count
 premise:                                  # if false, the run ends; read only until the first change, so its own deactivation does not end it
   - access-key-active: { key: "${params.denyAll ? '' : params.key}" }
 parameters:
@@ -17,10 +18,10 @@ parameters:
               description: "user/NAME, role/NAME or root; empty for the user of the key" }
   key: { type: string, default: "", pattern: "(A[KS]IA[A-Z0-9]{12,124})?",
          description: The id of the stolen access key }
-  denyAll: { type: bool, default: false, description: Deny the identity everything even where less would do }
+  denyAll: { type: bool, default: false, description: "Deny the identity everything, even if less would be enough" }
   region: { type: string, default: "", max: 30, description: Where it was used; empty for the target's region }
-  watch: { type: duration, default: 1h, min: 5s, max: 4h, description: How long to watch for further calls }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute
+  watch: { type: duration, default: 1h, min: 5s, max: 4h, description: How long to watch for further API calls }
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute
   - source: guardduty
     when: >-
       alert.labels.userType in ["IAMUser", "AssumedRole", "Root"] && (alert.name.startsWith("UnauthorizedAccess:IAMUser/")
@@ -34,7 +35,7 @@ triggers:                                 # "start: propose" diagnoses, and a pe
       key: ${alert.labels.?accessKeyId}
       region: ${alert.region}
     start: propose
-  - source: guardduty                     # an attack sequence has actors in place of an access key; the first is taken
+  - source: guardduty                     # an attack sequence has actors instead of an access key; the first is taken
     when: alert.name == "AttackSequence:IAM/CompromisedCredentials"
     target: ${alert.account}
     with: { region: "${alert.region}", identity: '${alert.detail.service.detection.sequence.actors.filter(a, has(a.user))
@@ -46,7 +47,7 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     with: { key: "${alert.labels.entity}" }
     start: propose
 
-preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - when: params.identity.matches("^root$|^role/AWSReservedSSO_")
     finish:
       outcome: handed-over
@@ -70,7 +71,7 @@ decide:
     with: { arn: "${steps.who.arn}", key: "${params.key}", denyAll: "${vars.denyAll}", addresses: "${steps.did.addresses}",
             changes: "${steps.did.changes}", unread: "${steps.did.unread}" }
 
-act:                                      # an undo of these waits for a person's order
+act:                                      # an undo of these waits for a responder's order
   - lock: identity/${steps.who.name}
     guards:
       - identity-untouchable: { arn: "${steps.who.arn}" }
@@ -92,8 +93,8 @@ act:                                      # an undo of these waits for a person'
         when: vars.denyAll
         gate:
           ask: >-
-            Deny ${steps.who.arn} everything? All that uses it stops. ${params.key == "" && steps.who.isRole
-            ? "What its sessions did is not known. Calls on the role" : "Changes made with it"}: ${listed(steps.did.changes, "none recorded")}.
+            Deny ${steps.who.arn} everything? Everything that uses it stops. ${params.key == "" && steps.who.isRole ? "What its sessions did
+            is not known. Calls on the role" : "Changes made with it"}: ${listed(steps.did.changes, "none recorded")}.
           on-denied: continue             # the key stays inactive
         action: aws.iam.contain-principal
         with: { principal: "${steps.who.arn}", incident: "${vars.mark}", mode: all }
@@ -124,7 +125,7 @@ verify:
       message: >-
         ${vars.denyAll ? "All sessions, old and new," : "The old sessions"} of ${steps.who.arn} are denied, but the role as a whole was
         not watched. Close the leak, and search the trail's logs for new sessions, for roles that it assumed and for credentials that it made.
-  - id: meanwhile                         # it still worked while people decided, and CloudTrail shows calls late
+  - id: meanwhile                         # it still worked before the approval, and CloudTrail shows calls late
     run: identity-activity
     with: { key: "${vars.denyAll ? '' : params.key}", arn: "${steps.who.arn}", region: "${params.region}",
             since: "${run.started - duration('1h')}" }

@@ -1,10 +1,10 @@
 block: identity-activity
-title: Save what an identity did
+title: Save the API calls of an identity
 summary: Reads the newest 300 management events in one region and in us-east-1, where those of IAM are.
 parameters:
   key: { type: string, description: Only the calls with this access key; may be empty }
-  arn: { type: string, description: Else the calls of this user or who assumed this role }
-  since: { type: timestamp, description: From when on }
+  arn: { type: string, description: "Otherwise the calls of this user, or the calls that assumed this role" }
+  since: { type: timestamp, description: The start of the time range }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - set:

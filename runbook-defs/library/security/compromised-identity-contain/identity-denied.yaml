@@ -1,5 +1,5 @@
 block: identity-denied
-title: Wait until IAM denies what was signed in before this run
+title: Wait until IAM denies sessions from before this run
 parameters:
   arn: { type: string, description: Of the user or role }
 steps:

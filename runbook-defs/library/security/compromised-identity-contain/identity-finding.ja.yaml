@@ -10,7 +10,7 @@ wholeRole.message: >-
   過去 7 日間に ${params.arn} を引き受け・参照・変更したアドレス: ${listed(params.addresses, "記録なし")}。ロールに対する操作: ${listed(params.changes, "記録なし")}。
   セッションが行った操作は不明です。証跡のログで確認してください。
   実行するとロールの${params.denyAll ? "全操作を拒否します" : "全セッションを取り消します"}。
-  ${params.denyAll ? "人が解除するまで" : "認証情報を再取得するまで"}失敗するため、このロールを使う Pod とインスタンスを確認してください。
+  ${params.denyAll ? "担当者が解除するまで" : "認証情報を再取得するまで"}失敗するため、このロールを使う Pod とインスタンスを確認してください。
   ${params.unread == "" ? "" : "リージョン " + params.unread + " の履歴は読み切れませんでした。"}
 everything.message: >-
   過去 7 日間の ${(params.arn + " " + params.key).trim()} の使用元: ${listed(params.addresses, "記録なし")}。実行された変更: ${listed(params.changes, "記録なし")}。

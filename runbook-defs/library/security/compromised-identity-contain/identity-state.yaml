@@ -10,7 +10,7 @@ steps:
     with: { service: iam, operation: GetAccessKeyLastUsed, params: { accessKeyId: "${params.key}" } }
   - set: { name: 'steps.holder.userName.orValue(params.identity.split("/")[?1].orValue(""))' }
   - assert: vars.name != ""
-    message: Give "identity", or the lasting "key" (AKIA…) of an IAM user.
+    message: Specify "identity", or the long-term "key" (AKIA…) of an IAM user.
   - assert: '!steps.holder.hasValue() || params.identity in ["", "user/" + vars.name]'
     message: ${params.key} belongs to ${vars.name}, and not to ${params.identity}.
   - id: user

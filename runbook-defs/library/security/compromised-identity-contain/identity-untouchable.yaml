@@ -1,5 +1,5 @@
 guard: identity-untouchable
-title: The identity is none of those that must never be contained
+title: The identity is not one that must never be contained
 # Whatever a runbook says, the worker also refuses all roles of tasuki.yml and those under break-glass.
 parameters:
   arn: { type: string, description: Of the user or role }
@@ -10,8 +10,8 @@ steps:
   - assert: params.arn.split(":")[4] == steps.caller.account
     message: ${params.arn} is not in the account ${steps.caller.account}.
   - assert: '!params.arn.matches(":root$|:role/(aws-service-role/|aws-reserved/|OrganizationAccountAccessRole$)")'
-    message: AWS manages ${params.arn}, or it is the way back into the account.
+    message: AWS manages ${params.arn}, or it is a break-glass identity of the account.
   - assert: >-
       params.arn != steps.caller.arn && !(params.arn.contains(":role/")
       && steps.caller.arn.contains(":assumed-role" + params.arn.substring(params.arn.lastIndexOf("/")) + "/"))
-    message: Tasuki itself works as ${params.arn}.
+    message: Tasuki itself runs as ${params.arn}.

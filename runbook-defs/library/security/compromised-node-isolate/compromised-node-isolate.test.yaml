@@ -9,31 +9,31 @@ given:
     member: { autoScalingInstances: [{ autoScalingGroupName: workers }] }
     protection: {}
     alone: {}
-  people: [{ at: contain, by: hanako, approve: true }, { at: contain, by: taro, approve: true }]
+  responders: [{ at: contain, by: hanako, approve: true }, { at: contain, by: taro, approve: true }]
 cases:
   - name: diagnose says what an intruder has
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "namespaces: shop" }
   - name: disks and memory are saved before the network is cut
     params: { node: n1, memory: true }
-    more-people: [{ at: capture, by: hanako, answer: { proof: SEC-12 } }]
+    more-responders: [{ at: capture, by: hanako, answer: { proof: SEC-12 } }]
     expect: { outcome: done, ran: [cordon, keep, disks, detach, capture, isolate] }
-  - name: an undo opens the network only when a person orders it
+  - name: an undo opens the network only when a responder orders it
     answers: { alone: { error: denied } }
-    more-people:
+    more-responders:
       - { at: alone, by: taro, choose: undo, reason: it was a test of ours }
       - { at: isolate/undo, by: taro, choose: retry }
     expect: { undone: [isolate, keep, cordon] }
   - name: Tasuki does not cut itself off
     answers: { pods: { items: [{ namespace: tasuki }] } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: Tasuki itself }
   - name: an isolated node needs nothing
     answers: { instance: { reservations: [{ instances: [{ networkInterfaces: [{ groups: [{ groupName: tasuki-isolation-i }] }] }] }] } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: somebody isolates it while people think
+  - name: someone isolates it before approval
     answers:
       forensic-not-isolated/latest/instance:
         - { reservations: [{ instances: [{ networkInterfaces: [{ groups: [{ groupName: workers }] }] }] }] }
@@ -41,7 +41,7 @@ cases:
     expect: { outcome: no-action, ran: [], message: isolated already }
   - name: no further node is taken from a cluster that has lost many
     answers: { nodes-mostly-ready/nodes: { items: [{}, {}, { ready: true }] } }
-    more-people: [{ at: contain, by: taro, choose: abort, reason: too few nodes }]
+    more-responders: [{ at: contain, by: taro, choose: abort, reason: too few nodes }]
     expect: { outcome: aborted, ran: [] }
   - name: a finding of GuardDuty names the instance
     alert: { source: guardduty, name: "Backdoor:EC2/C&CActivity.B", account: "111122223333", labels: { instanceId: i-0a1b2c3d } }

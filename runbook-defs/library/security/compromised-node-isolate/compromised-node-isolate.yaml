@@ -3,11 +3,11 @@ title: Isolate a node that may be compromised
 category: security
 owner: "@platform-sre"
 summary: >-
-  If people agree, cordons the node, keeps its instance from being terminated, snapshots its volumes, takes it out of its Auto
-  Scaling group, which starts another, and cuts it off from the network. It keeps running for forensics. Its pods are not
-  drained; Kubernetes starts them elsewhere after about five minutes, from the same images. An undo opens the network again
-  when a person orders it. Memory capture, the node's IAM role, pods with security groups of their own, and terminating the
-  instance are left to a person. A Spot instance can still be taken away.
+  After approval, cordons the node, protects its instance from termination, snapshots its volumes, detaches it from its Auto
+  Scaling group (which starts another) and cuts it off from the network. The instance keeps running for forensics. Its pods
+  are not drained; Kubernetes starts them elsewhere after about five minutes, from the same images. An undo reopens the
+  network only when a responder orders it. Memory capture, the node's IAM role, pods with their own security groups, and
+  terminating the instance need manual work. AWS can still reclaim a Spot instance.
 symptoms: [EC2 node talks to a command server, malware on a worker node, kernel module injection, node is compromised]
 target: cluster
 max-duration: 12h
@@ -15,8 +15,8 @@ premise:                                  # checked again after approval; if fal
   - forensic-not-isolated: { node: "${params.node}" }
 parameters:
   node: { type: name, description: Its name or instance id }
-  memory: { type: bool, default: false, description: Wait for a person to capture its memory before the network is cut }
-  lockDays: { type: int, default: 0, min: 0, max: 3650, description: For how many days nobody can delete the snapshots }
+  memory: { type: bool, default: false, description: Wait for a manual memory capture before the network is cut }
+  lockDays: { type: int, default: 0, min: 0, max: 3650, description: The number of days for which the snapshots cannot be deleted }
 triggers:
   - source: guardduty
     when: alert.name.matches(":(EC2|Runtime)/") && alert.labels.instanceId != "" && alert.labels.?pod.orValue("") == ""
@@ -55,7 +55,7 @@ preflight:
 decide:
   - id: notOurs
     assert: "!steps.pods.own"
-    message: Tasuki itself runs on ${steps.it.node}. Treat its keys as stolen, and isolate the node by hand.
+    message: Tasuki itself runs on ${steps.it.node}. Treat its keys as stolen, and isolate the node manually.
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -63,19 +63,19 @@ decide:
       message: >-
         ${vars.id} is the node ${steps.it.node}, with ${counted(steps.pods.count, "pod")}. It would snapshot it and cut it off. An intruder
         there has the Secrets of those pods (namespaces: ${listed(steps.pods.namespaces, "none")}) and the node's role
-        (${listed(steps.it.instance.profile, "none")}). Look at whether it was somebody's own work.
+        (${listed(steps.it.instance.profile, "none")}). Check whether this was authorized activity.
 
 act:
   - id: contain
     gate: >-
-      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${counted(steps.pods.count, "pod stops", "pods stop")} serving, whatever their
-      disruption budgets say, and their volumes stay attached to it. It leaves its Auto Scaling group for good. Snapshots are
-      locked for ${counted(params.lockDays, "day")}. If "memory" was given, the network stays open until a person has captured it.
+      Cut ${steps.it.node} (${vars.id}) off from the network? Its ${counted(steps.pods.count, "pod stops", "pods stop")} serving, whatever
+      their disruption budgets say, and their volumes stay attached to it. It leaves its Auto Scaling group for good. Snapshots are locked
+      for ${counted(params.lockDays, "day")}. If "memory" was given, the network stays open until the memory has been captured.
     lock: node/${steps.it.node}
     guards: [nodes-mostly-ready]
     steps:
       - { id: cordon, title: Cordon the node, action: kubernetes.cordon, with: { node: "${steps.it.node}" } }
-      - id: keep                          # else Karpenter or node repair ends it once it is NotReady
+      - id: keep                          # otherwise Karpenter or node repair ends it once it is NotReady
         title: Protect the instance from termination
         when: "!steps.it.instance.spot && !steps.protection.set"
         action: aws.call
@@ -99,7 +99,7 @@ act:
           service: autoscaling
           operation: DetachInstances
           params: { autoScalingGroupName: "${steps.member.group}", instanceIds: ["${vars.id}"], shouldDecrementDesiredCapacity: false }
-        undo: { none: "The group has started another. Drain and terminate this one by hand." }
+        undo: { none: "The group has started a replacement. Drain and terminate this instance manually." }
       - id: capture
         when: params.memory
         action: people.task
@@ -112,7 +112,7 @@ act:
 
 verify:
   - id: alone
-    title: Each interface has only the group that allows nothing
+    title: Each interface has only the isolation security group
     action: aws.call
     with: { service: ec2, operation: DescribeNetworkInterfaces,
             params: { filters: [{ name: attachment.instance-id, values: ["${vars.id}"] }] } }

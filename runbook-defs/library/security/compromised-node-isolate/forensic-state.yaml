@@ -9,7 +9,7 @@ steps:
     keep: { found: 'result.items.filter(n, n.instanceId != "" && params.node in [n.name, n.instanceId])' }
   - id: known
     assert: size(steps.nodes.found) == 1
-    message: ${params.node} is no EC2 node of ${target.name}.
+    message: ${params.node} is not an EC2 node of ${target.name}.
   - id: instance
     action: aws.call
     with: { service: ec2, operation: DescribeInstances, params: { instanceIds: ["${steps.nodes.found[0].instanceId}"] } }

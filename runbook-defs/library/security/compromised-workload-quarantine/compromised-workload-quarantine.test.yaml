@@ -48,9 +48,9 @@ cases:
       message: "Secrets: db, tls. Its roles: Role/edit, perhaps some that could not be read. Namespaces with its images: shop."
       ran: []
 
-  - name: all pods of the image are quarantined, and people are paged
+  - name: all pods of the image are quarantined, and responders are paged
     params: { scope: image, pager: csirt }
-    people:
+    responders:
       - { at: contain, by: hanako, approve: true }
     expect:
       outcome: done
@@ -61,7 +61,7 @@ cases:
     answers:
       spec: { spec: { hostNetwork: true, containers: [{ securityContext: { privileged: true } }] } }
       policies: { items: [{ metadata: { name: dns }, spec: { podSelector: {}, egress: [{}] } }] }
-    people:
+    responders:
       - { at: contain, by: hanako, approve: true }
     expect:
       outcome: handed-over
@@ -71,7 +71,7 @@ cases:
   - name: an undo releases the pods only on a further order
     answers:
       held: { error: denied }
-    people:
+    responders:
       - { at: contain, by: hanako, approve: true }
       - { at: held, by: taro, choose: undo, reason: it did not help }
       - { at: quarantine/undo, by: taro, choose: retry }
@@ -83,7 +83,7 @@ cases:
   - name: nothing is changed without evidence
     answers:
       sealed: { error: denied }
-    people:
+    responders:
       - { at: sealed, by: taro, choose: undo, reason: it did not help }
     expect: { outcome: failed, ran: [], asked: [] }
 
@@ -91,14 +91,14 @@ cases:
     params: { namespace: kube-system }
     expect: { outcome: refused, message: "The cluster depends", ran: [] }
 
-  - name: another run quarantines the pod while people think
+  - name: another run quarantines the pod before approval
     answers:
       pod-not-quarantined/suspect: [{}, { labels: { tasuki.dev/quarantine: INC-1 } }]
-    people:
+    responders:
       - { at: contain, by: hanako, approve: true }
     expect: { outcome: no-action, message: "in quarantine already", ran: [] }
 
-  - name: more than 20 pods are too many for one question
+  - name: more than 20 pods are too many for one approval request
     params: { scope: image }
     answers:
       peers:

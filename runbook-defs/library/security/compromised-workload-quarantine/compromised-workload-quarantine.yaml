@@ -3,11 +3,11 @@ title: Quarantine pods that may be compromised
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves manifests and logs as evidence (in evidence.folder), then, once a person agrees, takes all labels
-  off the pods, puts them under a NetworkPolicy that allows nothing, and cordons the reported pod's
-  node. All of that stays, and the pods keep running for forensics. A Deployment starts new pods from
-  the same image; a StatefulSet cannot. Left to a person: capturing memory, testing that the network
-  enforces the policy, revoking credentials, isolating the node, blocking the image, deleting the pods.
+  Saves manifests and logs as evidence (in evidence.folder). After approval, it removes all labels from the pods,
+  applies a NetworkPolicy that allows nothing, and cordons the reported pod's node. These changes stay, and the pods
+  keep running for forensics. A Deployment starts new pods from the same image; a StatefulSet cannot. You must capture
+  memory, test that the network enforces the policy, revoke credentials, isolate the node, block the image and delete
+  the pods yourself.
 symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
 target: cluster
 max-duration: 8h
@@ -18,7 +18,7 @@ parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: The pod that was reported }
   scope: { type: string, default: pod, choices: [pod, owner, service-account, image],
-           description: "Only this pod, or all in its namespace that share this with it" }
+           description: "Only this pod, or all pods in its namespace that share this property" }
   escaped: { type: bool, default: false, description: The finding says that the node was reached }
   pager: { type: string, default: "", max: 63, description: The pager's service in tasuki.yml; empty pages nobody }
 triggers:
@@ -45,7 +45,7 @@ preflight:
     run: pod-exposure
     with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}", escaped: "${params.escaped}" }
   - id: peers
-    title: Which pods belong with it?
+    title: Which other pods are in scope?
     action: kubernetes.list
     with: { kind: Pod, namespace: "${params.namespace}", selector: "!tasuki.dev/quarantine", limit: 5000 }
     keep:
@@ -78,10 +78,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.pod} runs on ${steps.pod.nodeName}. Its Secrets: ${listed(steps.reach.secrets, "none")}. Its roles: ${steps.reach.rolesInWords.en}.
-        Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}. Ways around a quarantine: ${steps.reach.gapsInWords.en}.
-        It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready, and cordon the node.
-        Look at the audit log: was this an administrator's kubectl exec?
+        ${params.pod} runs on ${steps.pod.nodeName}. Its Secrets: ${listed(steps.reach.secrets, "none")}. Its roles:
+        ${steps.reach.rolesInWords.en}. Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}. Ways
+        around a quarantine: ${steps.reach.gapsInWords.en}. It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready,
+        and cordon the node. Check the audit log: was this an administrator's kubectl exec?
 
 protect:
   - id: each
@@ -108,7 +108,7 @@ act:
         when: steps.pod.nodeName != ""
         action: kubernetes.cordon
         with: { node: "${steps.pod.nodeName}" }
-      - id: quarantine                    # an undo releases the pods only on a person's further order
+      - id: quarantine                    # an undo releases the pods only on a responder's separate order
         title: Cut the pods off
         action: kubernetes.quarantine
         with: { namespace: "${params.namespace}", pods: "${vars.pods}", incident: "${vars.label}" }
@@ -138,7 +138,7 @@ verify:
     finish:
       outcome: done
       message: >-
-        The pods are under ${steps.quarantine.policy}, and ${steps.pod.nodeName} is cordoned. Check that their traffic has
-        stopped: open connections may go on. Rotate the Secrets (${listed(steps.reach.secrets, "none")}) with leaked-secret-rotate, and contain the roles
-        (${steps.reach.rolesInWords.en}) with compromised-identity-contain or kubernetes-access-revoke. Release a clean image and
+        The pods are under ${steps.quarantine.policy}, and ${steps.pod.nodeName} is cordoned. Check that their traffic has stopped: open
+        connections may continue. Rotate the Secrets (${listed(steps.reach.secrets, "none")}) with leaked-secret-rotate, and contain the
+        roles (${steps.reach.rolesInWords.en}) with compromised-identity-contain or kubernetes-access-revoke. Release a clean image and
         block the old one in your admission policy. Capture the pods' memory, and delete them only when forensics is done.

@@ -1,5 +1,5 @@
 block: pod-exposure
-title: What an intruder in a pod can reach
+title: Read what an intruder in a pod can reach
 summary: Reads the pod's access to its node, its Secrets and roles, and the policies that would keep it connected.
 parameters:
   namespace: { type: name, description: Its namespace }

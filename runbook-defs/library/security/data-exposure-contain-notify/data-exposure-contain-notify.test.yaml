@@ -18,7 +18,7 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: open to everybody }
   - name: a bucket is closed, and the reports are followed up
-    people:
+    responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
       - { at: contents, by: jiro, answer: { japan: true, europe: true, cards: true, basis: 900 rows. } }
@@ -26,7 +26,7 @@ cases:
     expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-03 (Japan time) }
   - name: the day on which it was known in Japan is day 1
     params: { knownAt: "2025-12-22T00:30:00+09:00" }
-    people:
+    responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
       - { at: contents, by: jiro, answer: { japan: true, europe: false, cards: false, basis: 900 rows. } }
@@ -34,21 +34,21 @@ cases:
     expect: { outcome: done, message: "due by 2026-01-20 (Japan time), or by 2026-02-19 after" }
   - name: an abort does not open a snapshot again
     params: { kind: ebs-snapshot }
-    people:
+    responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
       - { at: contents, by: taro, choose: abort, reason: later }
     expect: { outcome: aborted, ran: [close/volume], undone: [] }
   - name: a snapshot of RDS without such data needs no report
     params: { kind: db-snapshot }
-    people:
+    responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
       - { at: contents, by: jiro, answer: { japan: false, europe: false, cards: false, basis: Test data. } }
     expect: { outcome: done, ran: [close/database] }
   - name: a snapshot of a cluster is closed
     params: { kind: cluster-snapshot }
-    people:
+    responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
       - { at: contents, by: taro, choose: abort, reason: later }
@@ -59,9 +59,9 @@ cases:
   - name: what cannot be read is not called closed
     answers: { policy: { error: denied } }
     expect: { outcome: refused, message: may be public }
-  - name: somebody closes it while people think
+  - name: someone closes it before approval
     answers: { exposure-open/access/policy: [ { policyStatus: { isPublic: true } }, { error: not-found } ] }
-    people: [ { at: close, by: hanako, approve: true }, { at: close, by: taro, approve: true } ]
+    responders: [ { at: close, by: hanako, approve: true }, { at: close, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [], message: reportOnly }
   - name: after a theft only the reports are left
     alert: { source: guardduty, name: "Exfiltration:S3/AnomalousBehavior", account: "111122223333", labels: { bucket: customers } }

@@ -1,12 +1,12 @@
 runbook: data-exposure-contain-notify
-title: Close data that is public, and see who must be told
+title: Close public access to data, and track regulatory notifications
 category: security
 owner: "@platform-sre"
 summary: >-
-  For a bucket of S3, or a snapshot of EBS, RDS or Aurora. Saves who may read it and, if two people agree, takes public
-  access away; no undo opens it again. Then it asks what was in it, names the reports that may be due, and waits until
-  they are sent. Lawyers decide, and people send them. Access by named accounts, public databases and finding out who
-  has read the data are left to a person.
+  For an S3 bucket, or an EBS, RDS or Aurora snapshot. Saves who may read it and, after two approvals, removes public
+  access. An undo never makes it public again. Then it asks what the data contained, lists the regulatory notifications
+  that may be due, and waits until they are sent. Your legal team decides which to send, and you send them. Access by
+  specific accounts, public databases and finding out who has read the data need manual work.
 symptoms:
   - bucket or snapshot is public
   - personal data of customers has leaked
@@ -18,9 +18,9 @@ premise:                                  # checked again after approval; if fal
 parameters:
   name: { type: string, max: 255, description: Name of the bucket or id of the snapshot }
   kind: { type: string, default: bucket, choices: [bucket, ebs-snapshot, db-snapshot, cluster-snapshot],
-          description: What it names }
-  reportOnly: { type: bool, default: false, description: Go on to the reports even if it is not public }
-  knownAt: { type: timestamp, optional: true, description: When you learnt of it; else the start of the run }
+          description: The kind of resource }
+  reportOnly: { type: bool, default: false, description: Continue to the notifications even if it is not public }
+  knownAt: { type: timestamp, optional: true, description: When you became aware of it; by default the start of the run }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: guardduty
@@ -47,7 +47,7 @@ triggers:
     start: propose
 
 steps:
-  # Look.
+  # Diagnose.
   - { id: access, run: exposure-state,
       with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" } }
   - when: "!steps.access.open && !params.reportOnly"
@@ -61,14 +61,14 @@ steps:
       outcome: done
       message: >-
         ${params.name} is ${steps.access.open ? "open to everybody, and it would close it" : "not public"}. It would ask
-        which reports are due. Changes in 90 days: ${listed(steps.changes.changes, "none was found")}. Look at what is in
-        it, and save its access logs. If somebody has signed in to take data, run compromised-identity-contain.
+        which reports are due. Changes in 90 days: ${listed(steps.changes.changes, "none was found")}. Check what is in
+        it, and save its access logs. If someone has signed in to take data, run compromised-identity-contain.
 
   # Contain.
   - id: close
-    title: Take public access away
+    title: Remove public access
     when: steps.access.open
-    gate: Take public access to ${params.name} away? A website that is served from it stops. No undo opens it again.
+    gate: Remove public access to ${params.name}? A website that is served from it stops. No undo opens it again.
     lock: exposure/${params.name}
     run: exposure-close
     with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" }
@@ -78,12 +78,12 @@ steps:
   - id: contents
     ask:
       who: ["@owner"]
-      text: What could strangers read in ${params.name}? Ask your lawyers, and say yes where you are not sure.
+      text: What could outsiders read in ${params.name}? Ask your legal team, and say yes where you are not sure.
       fields:
         japan: { type: bool, description: Personal data under the law of Japan }
         europe: { type: bool, description: Personal data under the GDPR }
         cards: { type: bool, description: Data of payment cards }
-        basis: { type: text, description: How you know and how many records there are }
+        basis: { type: text, description: "How you know this, and the number of records" }
       within: 12h
   - id: reported
     when: steps.contents.japan || steps.contents.europe || steps.contents.cards
@@ -97,9 +97,9 @@ steps:
         + " (Japan time), two days later at most." : ""}
       checklist:
         - Each report is sent, or waived with a reason.
-        - It is decided how the people concerned and customers with contracts are told.
+        - It is decided how to notify the affected individuals and contracted customers.
       fields:
-        proof: { type: string, max: 300, description: A ticket or URL that shows it }
+        proof: { type: string, max: 300, description: A ticket or URL with the proof }
       within: 24h
   - finish:
       outcome: done

@@ -1,8 +1,8 @@
 block: exposure-close
-title: Take public access to a bucket or snapshot away
+title: Remove public access from a bucket or snapshot
 parameters:
   name: { type: string, description: Its name or id }
-  kind: { type: string, description: What it names }
+  kind: { type: string, description: The kind of resource }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - when: params.kind == "bucket"
@@ -13,7 +13,7 @@ steps:
         with: { service: s3, operation: PutPublicAccessBlock, region: "${params.region}",
                 params: { bucket: "${params.name}", publicAccessBlockConfiguration: {
                           blockPublicAcls: true, ignorePublicAcls: true, blockPublicPolicy: true, restrictPublicBuckets: true } } }
-        undo: { none: Only a person makes data public again. }
+        undo: { none: Tasuki never makes data public again. }
       - id: bucketClosed
         action: aws.call
         with: { service: s3, operation: GetPublicAccessBlock, region: "${params.region}",
@@ -27,7 +27,7 @@ steps:
         action: aws.call
         with: { service: ec2, operation: ModifySnapshotAttribute, region: "${params.region}",
                 params: { snapshotId: "${params.name}", createVolumePermission: { remove: [ { group: all } ] } } }
-        undo: { none: Only a person makes data public again. }
+        undo: { none: Tasuki never makes data public again. }
       - id: volumeClosed
         action: aws.call
         with: { service: ec2, operation: DescribeSnapshotAttribute, region: "${params.region}",
@@ -41,7 +41,7 @@ steps:
         action: aws.call
         with: { service: rds, operation: ModifyDBSnapshotAttribute, region: "${params.region}",
                 params: { dbSnapshotIdentifier: "${params.name}", attributeName: restore, valuesToRemove: [all] } }
-        undo: { none: Only a person makes data public again. }
+        undo: { none: Tasuki never makes data public again. }
       - id: databaseClosed
         action: aws.call
         with: { service: rds, operation: DescribeDBSnapshotAttributes, region: "${params.region}",
@@ -55,7 +55,7 @@ steps:
         action: aws.call
         with: { service: rds, operation: ModifyDBClusterSnapshotAttribute, region: "${params.region}",
                 params: { dbClusterSnapshotIdentifier: "${params.name}", attributeName: restore, valuesToRemove: [all] } }
-        undo: { none: Only a person makes data public again. }
+        undo: { none: Tasuki never makes data public again. }
       - id: auroraClosed
         action: aws.call
         with: { service: rds, operation: DescribeDBClusterSnapshotAttributes, region: "${params.region}",

@@ -1,9 +1,9 @@
 block: exposure-state
-title: Whether everybody may read a bucket or snapshot
-summary: It goes by the bucket's own settings. A block of the whole account may keep it closed all the same.
+title: Read whether a bucket or snapshot is public
+summary: It reads only the bucket's own settings. A block of the whole account may keep it closed anyway.
 parameters:
   name: { type: string, description: Its name or id }
-  kind: { type: string, description: What it names }
+  kind: { type: string, description: The kind of resource }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - when: params.kind == "bucket"

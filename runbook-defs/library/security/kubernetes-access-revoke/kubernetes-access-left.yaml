@@ -7,4 +7,4 @@ steps:
   - { id: latest, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }
   - id: some
     assert: size(steps.latest.bindings) + size(steps.latest.policies) > 0
-    message: Somebody has taken the access away meanwhile.
+    message: Someone has already revoked the access.

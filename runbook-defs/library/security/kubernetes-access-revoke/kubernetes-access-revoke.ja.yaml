@@ -26,9 +26,9 @@ revoke.gate: ${vars.going.join("、")} を取り消しますか？この権限�
 detach.title: ${policy.policyArn} を外す
 attach.title: アクセスポリシーを付け直す
 inNamespace.title: RoleBinding ${binding.name} を削除
-inNamespace.undo: Tasuki はロールを付与できません。保全した内容から人が再作成します。
+inNamespace.undo: Tasuki はロールを付与できません。保全した内容から手動で再作成します。
 inCluster.title: ClusterRoleBinding ${binding.name} を削除
-inCluster.undo: Tasuki はロールを付与できません。保全した内容から人が再作成します。
+inCluster.undo: Tasuki はロールを付与できません。保全した内容から手動で再作成します。
 gone.title: ClusterRoleBinding が再作成されないことを確認
 open.message: ${vars.who} の封じ込めは未完了です。${vars.still.join('、')} が残っています。手作業で編集してください。
 revoked.message: 権限を取り消しました。${vars.who} の所属グループ、トークン、作成したものを確認してください。

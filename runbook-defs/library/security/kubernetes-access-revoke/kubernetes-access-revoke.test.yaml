@@ -14,7 +14,7 @@ given:
     gone: {}
     after/local: {}
     after/global: {}
-  people: [{ at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true }]
+  responders: [{ at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true }]
 cases:
   - name: GuardDuty names a user that reads secrets
     alert: { source: guardduty, name: "CredentialAccess:Kubernetes/AnomalousBehavior.SecretsAccessed", cluster: prod-a,
@@ -29,7 +29,7 @@ cases:
     expect: { starts: { start: propose, params: { user: "system:anonymous" } } }
   - name: diagnose says what would go and what stays
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "cluster-admin → ServiceAccount/shop/api). Bindings that are shared or protected, and stay: readers" }
   - name: only the user's own bindings are deleted
     expect: { outcome: done, ran: [bindings.0/inNamespace, bindings.1/inCluster], inputs: { bindings.1/inCluster: { uid: u2 } } }
@@ -42,16 +42,16 @@ cases:
     expect: { outcome: handed-over, message: "NOT contained. It still has readers" }
   - name: a binding that the cluster needs stays even if it is named
     params: { user: "", binding: cluster-admin }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: "protected: cluster-admin" }
   - name: an undo attaches an access policy with its old scope
     params: { user: "arn:aws:iam::111122223333:role/ci" }
     answers:
       entry: { associatedAccessPolicies: [{ policyArn: policy/Edit, accessScope: { type: namespace, namespaces: [shop] } }] }
       gone: { error: denied }
-    more-people: [{ at: gone, by: taro, choose: undo, reason: it was an administrator }]
+    more-responders: [{ at: gone, by: taro, choose: undo, reason: it was an administrator }]
     expect: { ran: [policies.0/detach], inputs: { policies.0/detach/undo/attach: { params: { accessScope: { namespaces: [shop] } } } } }
-  - name: the bindings go while people think
+  - name: the bindings go before approval
     answers:
       kubernetes-access-left/latest/local: [{ items: [{ name: edit, subjects: [ServiceAccount/shop/api] }] }, {}]
       kubernetes-access-left/latest/global: {}

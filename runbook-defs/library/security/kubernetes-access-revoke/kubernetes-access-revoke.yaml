@@ -1,12 +1,13 @@
 runbook: kubernetes-access-revoke
-title: Take a compromised user's rights in a cluster away
+title: Revoke a compromised user's permissions in a cluster
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves the bindings as evidence. Once people agree, deletes the binding that you name and those that serve only the user,
-  and detaches the EKS access policies of an IAM identity. It needs "may-change: [rbac]" on the cluster in tasuki.yml.
-  An undo attaches the policies again, but makes no binding: Tasuki may not grant roles. Shared bindings, the user's
-  groups, aws-auth and tokens are left to a person. For its rights in AWS use compromised-identity-contain.
+  Saves the bindings as evidence. After approval, deletes the binding that you specify and those that apply only to the
+  user, and detaches the EKS access policies of an IAM identity. The cluster needs "may-change: [rbac]" in tasuki.yml. An
+  undo attaches the policies again but recreates no binding, because Tasuki may not grant roles. Shared bindings, the
+  user's groups, aws-auth and tokens need manual work. For the user's permissions in AWS, use
+  compromised-identity-contain.
 symptoms: [unknown cluster-admin binding, stolen ServiceAccount token, anonymous access to the Kubernetes API]
 target: cluster
 max-duration: 6h
@@ -16,7 +17,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   user: { type: string, default: "", max: 300,
           description: "As the audit log names it, such as system:serviceaccount:shop:api, or the ARN of an IAM user or role" }
-  binding: { type: string, default: "", max: 253, description: A hostile RoleBinding or ClusterRoleBinding; the name is looked for in every namespace }
+  binding: { type: string, default: "", max: 253, description: A hostile RoleBinding or ClusterRoleBinding; the name is searched for in every namespace }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long no new binding may appear }
 triggers:
   - source: guardduty
@@ -43,7 +44,7 @@ triggers:
 preflight:
   - id: named
     assert: params.user != "" || params.binding != ""
-    message: Give "user" or "binding". The cluster's audit log names both.
+    message: Specify "user" or "binding". The cluster's audit log names both.
   - { id: access, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }
 
 decide:
@@ -56,7 +57,7 @@ decide:
       outcome: handed-over
       message: >-
         Tasuki can take nothing away from ${vars.who}. Bindings that are shared or protected: ${listed(steps.access.left, "none")}.
-        Look at its groups and aws-auth. For a role with an access entry, give the role's ARN as "user".
+        Check its groups and aws-auth. For a role with an access entry, give the role's ARN as "user".
   - id: few
     assert: size(vars.going) <= 20
     message: ${size(vars.going)} bindings and policies match, and one run takes at most 20. Give only "binding".
@@ -65,10 +66,10 @@ decide:
     finish:
       outcome: done
       message: >-
-        It would take away ${vars.going.join(", ")}. Bindings that are shared or protected, and stay:
-        ${listed(steps.access.left, "none")}. Look in the audit log at what ${vars.who} did, and at which workloads need these rights.
+        It would revoke ${vars.going.join(", ")}. Bindings that are shared or protected, and stay: ${listed(steps.access.left,
+        "none")}. Check in the audit log what ${vars.who} did, and which workloads need these permissions.
 
-protect:                                  # this must succeed: a person can make the bindings again only from it
+protect:                                  # this must succeed: a responder can make the bindings again only from it
   - id: saved
     foreach: { in: steps.access.bindings, as: one, at-most: 5, max: 20 }
     steps:
@@ -85,8 +86,8 @@ protect:                                  # this must succeed: a person can make
 
 act:
   - id: revoke
-    title: Take the rights away
-    gate: Take away ${vars.going.join(", ")}? All that uses these rights fails at once. Tasuki cannot make a binding again.
+    title: Revoke the permissions
+    gate: Take away ${vars.going.join(", ")}? Everything that uses these permissions fails at once. Tasuki cannot recreate a binding.
     steps:
       - id: policies
         foreach: { in: steps.access.policies, as: policy, max: 20 }
@@ -113,13 +114,13 @@ act:
             when: binding.space != ""
             action: kubernetes.delete
             with: { kind: RoleBinding, namespace: "${binding.space}", name: "${binding.name}", uid: "${binding.uid}" }
-            undo: { none: Tasuki may not grant roles. A person makes the binding again from the evidence. }
+            undo: { none: Tasuki may not grant roles. Recreate the binding manually from the evidence. }
           - id: inCluster
             title: Delete the ClusterRoleBinding ${binding.name}
             when: binding.space == ""
             action: kubernetes.delete
             with: { kind: ClusterRoleBinding, name: "${binding.name}", uid: "${binding.uid}" }
-            undo: { none: Tasuki may not grant roles. A person makes the binding again from the evidence. }
+            undo: { none: Tasuki may not grant roles. Recreate the binding manually from the evidence. }
 
 verify:
   - id: gone
@@ -135,6 +136,6 @@ verify:
   - set: { still: "steps.after.bindings.map(b, b.text) + steps.after.left + steps.after.policies.map(p, p.policyArn)" }
   - id: open
     when: size(vars.still) > 0
-    finish: { outcome: handed-over, message: "${vars.who} is NOT contained. It still has ${vars.still.join(', ')}. Edit those by hand." }
+    finish: { outcome: handed-over, message: "${vars.who} is NOT contained. It still has ${vars.still.join(', ')}. Edit those manually." }
   - id: revoked
-    finish: { outcome: done, message: "The rights are taken away. Look at the groups and tokens of ${vars.who}, and at what it made." }
+    finish: { outcome: done, message: "The permissions are revoked. Check the groups and tokens of ${vars.who}, and what it created." }

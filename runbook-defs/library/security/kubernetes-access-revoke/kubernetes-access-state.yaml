@@ -1,6 +1,8 @@
 block: kubernetes-access-state
-title: Which bindings and access policies give a user rights in a cluster
-summary: A binding can go if it is the named one, or has no other subject. Those that the cluster or Tasuki need never can.
+title: Find the bindings and access policies that give a user permissions in a cluster
+summary: >-
+  A binding can be deleted if it is the named one, or has no other subject. Those that the cluster or Tasuki need are
+  never deleted.
 parameters:
   user: { type: string, description: As the audit log names it or the ARN of an IAM identity; may be empty }
   binding: { type: string, description: The name of a binding; may be empty }
@@ -17,7 +19,7 @@ steps:
   - id: global
     action: kubernetes.list
     with: { kind: ClusterRoleBinding, limit: 5000 }
-    keep:                                 # that one lets everybody read /healthz and /version, and Kubernetes makes it anew
+    keep:                                 # that one lets everybody read /healthz and /version, and Kubernetes recreates it
       found: >-
         result.items.filter(b, b.name != "system:public-info-viewer"
         && (b.name == params.binding || b.subjects.exists(s, s in vars.subjects)))
@@ -28,7 +30,7 @@ steps:
     on-failure: continue
   - id: readable
     assert: failure.entry in ["", "not-found"]
-    message: The access entry of ${params.user} cannot be read. Look at eks-name in tasuki.yml, and at Tasuki's rights.
+    message: The access entry of ${params.user} cannot be read. Check eks-name in tasuki.yml, and Tasuki's permissions.
   - set:
       all: >-
         (steps.local.found + steps.global.found).map(b, {"name": b.name, "space": b.namespace, "uid": b.uid,

@@ -15,20 +15,20 @@ cases:
   - name: it is rotated, its users are restarted, and the old one is revoked
     params: { cluster: prod-a, restart: [api] }
     answers: { ready: { done: true, available: 2 } }
-    people:
+    responders:
       - { at: secret/rotate, by: hanako, approve: true }
       - { at: consumers, by: hanako, approve: true }
       - { at: revoked, by: jiro, answer: { proof: SEC-1 } }
     expect: { outcome: done, ran: [secret/rotate, consumers.0/restart], message: SEC-1 }
-  - name: the word of a person does not replace a new version
+  - name: the word of a responder does not replace a new version
     answers: { before: { versionIdsToStages: { v1: [AWSCURRENT] } }, after: { error: denied } }
-    people:
+    responders:
       - { at: secret/byHand, by: jiro, answer: {} }
       - { at: secret/after, by: taro, choose: undo, reason: no help }
     expect: { outcome: failed, undone: [] }
   - name: an abort does not bring the leaked key back
     params: { secret: "", certificate: shop-tls, cluster: prod-a }
-    people:
+    responders:
       - { at: key/reissue, by: hanako, approve: true }
       - { at: revoked, by: taro, choose: abort, reason: later }
     expect: { outcome: aborted, ran: [key/reissue], undone: [] }
@@ -43,9 +43,9 @@ cases:
   - name: nothing is guessed
     params: { secret: "" }
     expect: { outcome: handed-over, ran: [] }
-  - name: somebody rotates it while people think
+  - name: someone rotates it before approval
     answers: { secret-not-rotated/rotation: [ {}, { lastRotatedDate: now+1d } ] }
-    people: [ { at: secret/rotate, by: hanako, approve: true } ]
+    responders: [ { at: secret/rotate, by: hanako, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: a login by an attacker is heard
     alert: { source: guardduty, name: "CredentialAccess:RDS/TorIPCaller.SuccessfulLogin", account: "111122223333" }

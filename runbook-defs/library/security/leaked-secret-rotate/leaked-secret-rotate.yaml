@@ -3,17 +3,17 @@ title: Replace a secret or a TLS key that has leaked
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves who has read a secret, where CloudTrail says so. If a person agrees, Secrets Manager rotates it, or cert-manager
-  issues a certificate with a new key; a secret without rotation gets its value from a person. Then it restarts the Deployments that you
-  name, and waits until a person has made the old one invalid. It never sees a value, and never brings the old one
-  back. For an access key of IAM use compromised-identity-contain. Other Kubernetes Secrets are left to a person.
-  The change role also needs lambda:InvokeFunction on your rotation functions; tasuki permissions cannot know them.
+  Saves who has read the secret, if CloudTrail recorded it. After approval, Secrets Manager rotates the secret, or cert-manager issues a
+  certificate with a new key. For a secret without rotation, a responder stores the new value. Then it restarts the Deployments that you
+  specify, and waits until a responder has revoked the old value. It never sees a value and never restores the old one. For an IAM
+  access key, use compromised-identity-contain. Other Kubernetes Secrets need manual work. The change role also needs
+  lambda:InvokeFunction on your rotation functions, which tasuki permissions cannot list.
 symptoms:
   - password or API token was pushed to GitHub
   - secret has leaked and must be rotated
   - private key of a certificate was stolen
 target: account
-max-duration: 6h                          # waits, holds and waiting for people do not count
+max-duration: 6h                          # waits, holds and waiting for responders do not count
 lock: secret/${params.secret}${params.certificate}
 premise:                                  # checked again after approval; if false, the run ends
   - secret-not-rotated: { secret: "${params.secret}", region: "${params.region}" }
@@ -22,7 +22,7 @@ parameters:
   certificate: { type: string, default: "", pattern: "[-a-z0-9.]*", description: Or a Certificate of cert-manager }
   cluster: { type: cluster, optional: true, description: Of the certificate and the Deployments }
   namespace: { type: name, default: default, description: Their namespace }
-  restart: { type: list, of: name, default: [], max: 20, description: Deployments that read it only at their start }
+  restart: { type: list, of: name, default: [], max: 20, description: Deployments that read it only at startup }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: guardduty                     # no finding names the secret, so the diagnosis asks for it
@@ -33,16 +33,17 @@ triggers:
     with: { region: "${alert.region}" }
 
 steps:
-  # Look.
+  # Diagnose.
   - when: (params.secret == "") == (params.certificate == "")
     finish:
       outcome: handed-over
       message: >-
-        Find out what has leaked, such as the login that the finding names, and give either "secret" or "certificate".
+        Find out what has leaked, such as the login that the finding names, and specify either "secret" or
+        "certificate".
   - assert: params.cluster.hasValue() || (params.certificate == "" && size(params.restart) == 0)
     message: A certificate and Deployments need "cluster".
 
-  # Replace. Each of these two has its finding and its question.
+  # Replace. Each of these two has its own finding and approval.
   - id: secret
     when: params.secret != ""
     run: secret-replace
@@ -53,11 +54,11 @@ steps:
     run: secret-key-reissue
     with: { namespace: "${params.namespace}", certificate: "${params.certificate}" }
   - id: consumers
-    title: Restart what still has the old one
+    title: Restart the Deployments that still use the old value
     when: size(params.restart) > 0
     gate: >-
       Restart ${params.restart.join(", ")} in ${params.namespace}, one after the other? If an operator copies the secret
-      into the cluster, agree only once it has copied the new one.
+      into the cluster, approve only once it has copied the new one.
     target: ${params.cluster.value()}
     foreach: { in: params.restart, as: name, max: 20 }
     steps:
@@ -65,7 +66,7 @@ steps:
         title: Restart ${name}
         action: kubernetes.rollout
         with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${name}" }
-        undo: { none: A restart cannot be taken back. }
+        undo: { none: A restart cannot be undone. }
       - { id: healthy, run: workload-healthy,
           with: { namespace: "${params.namespace}", workload: "Deployment/${name}", steady: 5s } }
 
@@ -78,13 +79,13 @@ steps:
         where it was issued. A rotation with two alternating users keeps the old password: rotate once more,
         and then restart what uses it again.
       checklist:
-        - The old one was tried, and is refused.
+        - The old value was tested and is rejected.
         - Sessions that were opened with it are ended.
       fields:
-        proof: { type: string, max: 300, description: A ticket or URL that shows it; never the value }
+        proof: { type: string, max: 300, description: A ticket or URL with the proof; never the value }
       within: 4h
   - finish:
       outcome: done
       message: >-
         ${params.secret}${params.certificate} is replaced, and ${steps.revoked.by} has revoked the old one
-        (${steps.revoked.proof}). Look at what was done with it, and close the way by which it leaked.
+        (${steps.revoked.proof}). Check what was done with it, and close the leak.

@@ -1,6 +1,6 @@
 block: secret-key-reissue
-title: Ask, and have cert-manager issue a certificate with a new key
-summary: Ends the run in a diagnosis.
+title: Have cert-manager issue a certificate with a new key after approval
+summary: Ends the run in diagnose mode.
 parameters:
   namespace: { type: name, description: Its namespace }
   certificate: { type: string, description: Its name }
@@ -8,7 +8,7 @@ steps:
   - id: wanted
     action: kubernetes.get
     with: { apiVersion: cert-manager.io/v1, kind: Certificate, namespace: "${params.namespace}", name: "${params.certificate}" }
-    evidence: The Certificate before it is issued anew
+    evidence: The Certificate before it is reissued
     keep:
       policy: string(result.?spec.?privateKey.?rotationPolicy.orValue(""))
       issuer: string(result.?spec.?issuerRef.?name.orValue(""))
@@ -21,8 +21,8 @@ steps:
     finish:
       outcome: done
       message: >-
-        The leaked key of ${params.certificate} is good until ${steps.wanted.ends} unless ${steps.wanted.issuer} revokes it.
-        It would issue a certificate with a new key. Save the old serial number, and look at clients that pin the key.
+        The leaked key of ${params.certificate} is valid until ${steps.wanted.ends} unless ${steps.wanted.issuer} revokes
+        it. It would issue a certificate with a new key. Save the old serial number, and check clients that pin the key.
   - id: reissue
     title: Issue ${params.certificate} with a new key
     gate: Issue ${params.certificate} with a new key? Save the old certificate first, since you need it to revoke it.

@@ -1,7 +1,7 @@
 guard: secret-not-rotated
 title: Nobody else has rotated the secret since this run began
 parameters:
-  secret: { type: string, description: Name or ARN; without one the guard holds }
+  secret: { type: string, description: "Name or ARN; without one, the check is skipped" }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: rotation
@@ -11,4 +11,4 @@ steps:
             params: { secretId: "${params.secret}" } }
     keep: { since: result.lastRotatedDate > run.started }
   - assert: "!steps.rotation.since.orValue(false)"
-    message: ${params.secret} was rotated meanwhile. Restart what uses it, and see that the old value is refused.
+    message: ${params.secret} was rotated meanwhile. Restart what uses it, and check that the old value is refused.

@@ -1,6 +1,6 @@
 block: secret-replace
-title: Ask, and give a secret of Secrets Manager a new value
-summary: Ends the run in a diagnosis.
+title: Give a Secrets Manager secret a new value after approval
+summary: Ends the run in diagnose mode.
 parameters:
   secret: { type: string, description: Name or ARN }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -29,24 +29,24 @@ steps:
     timeout: 1m
     on-failure: continue                  # CloudTrail keeps them for 90 days, and the rotation is more urgent
   - assert: "!(steps.before.rotates && steps.before.halfWay)"
-    message: A rotation of ${params.secret} stands half-way. Look at the log of its function, and finish or cancel it.
+    message: A rotation of ${params.secret} is unfinished. Check the log of its function, and finish or cancel it.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.secret} was last changed at ${steps.before.changed}. Lately read by:
+        ${params.secret} was last changed at ${steps.before.changed}. Recently read by:
         ${listed(steps.calls.readers.orValue(["CloudTrail could not be read"]), "nobody")}. It would
-        ${steps.before.rotates ? "have it rotated" : "ask a person for a new value, since it has no rotation"}.
-        Look at readers that you do not know, and at what must be restarted.
+        ${steps.before.rotates ? "have it rotated" : "ask a responder for a new value, since it has no rotation"}. Check
+        readers that you do not know, and what must be restarted.
   - id: rotate
     title: Rotate ${params.secret}
     when: steps.before.rotates
-    gate: Rotate ${params.secret} now? What has cached the old value fails until it reads again or is restarted.
+    gate: Rotate ${params.secret} now? Anything that has cached the old value fails until it reads again or is restarted.
     action: aws.call
     with: { service: secretsmanager, operation: RotateSecret, region: "${params.region}",
             params: { secretId: "${params.secret}" } }
-    undo: { none: A value that has leaked is never brought back. }
+    undo: { none: A leaked value is never restored. }
   - id: byHand
     when: "!steps.before.rotates"
     ask:

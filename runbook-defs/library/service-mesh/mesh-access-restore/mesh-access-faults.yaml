@@ -1,8 +1,8 @@
 block: mesh-access-faults
-title: Find what in Istio's configuration keeps requests from a namespace
+title: Find Istio configuration that blocks requests to a namespace
 summary: The faults of Gateways are those that Kiali shows as KIA0302 and KIA1102.
 parameters:
-  namespace: { type: name, description: That of the servers }
+  namespace: { type: name, description: The namespace of the servers }
   recent: { type: duration, description: A policy that was written within this time is suspected }
 steps:
   - id: policies

@@ -1,5 +1,5 @@
 block: mesh-access-put
-title: Ask, and set an AuthorizationPolicy or Gateway to a saved spec
+title: Set an AuthorizationPolicy or Gateway to a saved spec after approval
 parameters:
   namespace: { type: name, description: Its namespace }
   object: { type: string, description: Its kind and name }
@@ -7,13 +7,13 @@ parameters:
 steps:
   - { id: old, run: mesh-access-object, with: { namespace: "${params.namespace}", object: "${params.object}" } }
   - set: { name: 'params.object.split("/")[1]', spec: json(params.saved), gateway: params.object.startsWith("Gateway/") }
-  - id: gitOps                            # the tool would take the change back
+  - id: gitOps                            # the tool would revert the change
     when: steps.old.gitOps
     finish: { outcome: handed-over, message: "Argo CD or Flux manages ${params.object}. Revert it in Git." }
   - id: ofThisKind
     assert: has(vars.spec.servers) == vars.gateway
-    message: The saved spec is not that of ${params.object}. Give only what stands under "spec".
-  - set:                                  # an apply removes no key that somebody else has written
+    message: The saved spec is not that of ${params.object}. Give only what is under "spec".
+  - set:                                  # an apply removes no key that someone else has written
       labels: '[steps.old.spec, vars.spec].map(s, (vars.gateway ? s.?selector : s.?selector.?matchLabels).orValue({}))'
   - set:
       extra: (steps.old.spec.filter(k, !(k in vars.spec)) + vars.labels[0].filter(k, !(k in vars.labels[1]))).map(k, string(k))
@@ -24,8 +24,8 @@ steps:
       those keys out (such as "action": "ALLOW"), or use kubectl replace.
   - id: put
     gate: >-
-      Set ${params.object} of ${params.namespace} to the saved spec? It decides who reaches these services.
-      Agree only if the present state was not meant to keep somebody out.
+      Set ${params.object} of ${params.namespace} to the saved spec? It decides who reaches these services. Approve only
+      if the present state was not meant to keep someone out.
     steps:
       - id: setPolicy
         title: Set the AuthorizationPolicy to the saved spec
@@ -35,7 +35,7 @@ steps:
                 name: "${vars.name}", force: true, manifest: { spec: "${json(params.saved)}" } }
         undo:
           - id: policyBack
-            title: Give the AuthorizationPolicy its spec from before the run
+            title: Restore the previous spec of the AuthorizationPolicy
             when: steps.old.exists
             action: kubernetes.apply
             with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}",
@@ -54,7 +54,7 @@ steps:
                 name: "${vars.name}", force: true, manifest: { spec: "${json(params.saved)}" } }
         undo:
           - id: gatewayBack
-            title: Give the Gateway its spec from before the run
+            title: Restore the previous spec of the Gateway
             when: steps.old.exists
             action: kubernetes.apply
             with: { apiVersion: networking.istio.io/v1beta1, kind: Gateway, namespace: "${params.namespace}",

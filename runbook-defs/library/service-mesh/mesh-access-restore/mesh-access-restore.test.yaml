@@ -33,9 +33,9 @@ cases:
       outcome: done
       ran: []
       message: >-
-        lately: api (of 2). Gateways that routes name and that do not exist (KIA1102): shop/gone. Gateways without a Ready pod
-        (KIA0302): edge/public. To set one back, give "object" and "saved"; mesh-traffic-recover suspends a policy.
-        Look at the graph in Kiali: https://kiali.example.com/console/graph/namespaces/?namespaces=shop
+        recently: api (of 2). Gateways that routes name and that do not exist (KIA1102): shop/gone. Gateways without a Ready pod
+        (KIA0302): edge/public. To set one back, specify "object" and "saved"; mesh-traffic-recover suspends a policy.
+        Check the graph in Kiali: https://kiali.example.com/console/graph/namespaces/?namespaces=shop
   - name: naming a policy is not enough to change it
     params: { saved: "" }
     expect: { outcome: refused, ran: [], message: Nothing was changed }
@@ -46,11 +46,11 @@ cases:
     answers: { policy: { items: [{ metadata: { labels: { argocd.argoproj.io/instance: shop } } }] } }
     expect: { outcome: handed-over, ran: [] }
   - name: an edited policy gets its saved spec
-    people: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
     expect: { outcome: done, ran: [restore/setPolicy], inputs: { restore/setPolicy: { manifest: { spec: { rules: [{}] } } } } }
   - name: an undo gives the policy its spec from before
     answers: { policyStays: { error: denied } }
-    people:
+    responders:
       - { at: restore/put, by: hanako, approve: true }
       - { at: restore/put, by: taro, approve: true }
       - { at: restore/policyStays, by: taro, choose: undo, reason: it was meant }
@@ -58,12 +58,12 @@ cases:
   - name: an undo deletes a Gateway that was missing
     params: { object: Gateway/shop, saved: '{"servers": [{"hosts": ["shop.example.com"]}]}' }
     answers: { gatewayStays: { error: denied } }
-    people:
+    responders:
       - { at: restore/put, by: hanako, approve: true }
       - { at: restore/put, by: taro, approve: true }
       - { at: restore/gatewayStays, by: taro, choose: undo, reason: no help }
     expect: { inputs: { restore/setGateway/undo/gatewayOut: { name: shop, uid: u1 } } }
-  - name: the policy is mended while people think
+  - name: the policy is fixed before approval
     answers: { mesh-access-differs/latest/policy: [{ items: [{ spec: {} }] }, { items: [{ spec: { rules: [{}] } }] }] }
-    people: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }

@@ -1,13 +1,13 @@
 runbook: mesh-access-restore
-title: Put an AuthorizationPolicy or Gateway of Istio back
+title: Restore an Istio AuthorizationPolicy or Gateway
 category: service-mesh
 owner: "@platform-sre"
 summary: >-
-  Names the policies of a namespace that were written lately, and the Gateways of its routes that are missing or have no
-  Ready pod. It makes these checks itself and links to Kiali; it does not call Kiali. If two people agree, it sets the
-  "object" that you name to its "saved" spec. It deletes nothing that was there; to suspend a new policy, use
-  mesh-traffic-recover. Policies for the whole mesh need the root namespace as "namespace". The Gateway API, Linkerd's
-  policies and a Gateway's certificate are left to a person.
+  Lists the recently changed policies of a namespace, and the Gateways of its routes that are missing or have no Ready
+  pod. It runs these checks itself and links to Kiali; it does not call Kiali. After two approvals, it sets the "object"
+  that you specify to its "saved" spec. It deletes no existing object; to suspend a new policy, use
+  mesh-traffic-recover. For mesh-wide policies, set "namespace" to the root namespace. The Gateway API, Linkerd's
+  policies and a Gateway's certificate need manual work.
 symptoms:
   - "403 RBAC: access denied from Envoy"
   - AuthorizationPolicy blocks requests
@@ -18,7 +18,7 @@ lock: mesh-access/${params.namespace}
 premise:                                  # checked again after approval; if false, the run ends
   - mesh-access-differs: { namespace: "${params.namespace}", object: "${params.object}", saved: "${params.saved}" }
 parameters:
-  namespace: { type: name, description: That of the servers; or of the object }
+  namespace: { type: name, description: "The namespace of the servers, or of the object" }
   object: { type: string, default: "", pattern: "((AuthorizationPolicy|Gateway)/[a-z0-9][-a-z0-9.]{0,252})?",
             description: "What to change, such as Gateway/shop" }
   saved: { type: text, default: "", max: 8000, pattern: '(?s)(\s*\{.*\}\s*)?',
@@ -41,13 +41,14 @@ decide:
     finish:
       outcome: done
       message: >-
-        Policies written lately: ${listed(steps.faults.recent, "none")} (of ${size(steps.faults.policies)}). Gateways that routes
-        name and that do not exist (KIA1102): ${listed(steps.faults.missing, "none")}. Gateways without a Ready pod (KIA0302):
-        ${listed(steps.faults.unserved, "none")}. To set one back, give "object" and "saved"; mesh-traffic-recover suspends a policy.
-        Look at the graph in Kiali${params.kiali.optMap(url, ": " + url + "/console/graph/namespaces/?namespaces=" + params.namespace).orValue(".")}
+        Policies written recently: ${listed(steps.faults.recent, "none")} (of ${size(steps.faults.policies)}). Gateways that routes name and
+        that do not exist (KIA1102): ${listed(steps.faults.missing, "none")}. Gateways without a Ready pod (KIA0302):
+        ${listed(steps.faults.unserved, "none")}. To set one back, specify "object" and "saved"; mesh-traffic-recover suspends a policy.
+        Check the graph in Kiali${params.kiali.optMap(url, ": " + url + "/console/graph/namespaces/?namespaces=" +
+        params.namespace).orValue(".")}
   - id: chosen
     assert: params.object != "" && params.saved != ""
-    message: Nothing was changed. Give "object" and "saved".
+    message: Nothing was changed. Specify "object" and "saved".
 
 protect:
   - id: before
@@ -58,7 +59,7 @@ protect:
 
 act:
   - id: restore
-    run: mesh-access-put                  # asks first
+    run: mesh-access-put                  # needs approval
     with: { namespace: "${params.namespace}", object: "${params.object}", saved: "${params.saved}" }
 
 verify:
@@ -66,5 +67,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${params.object} is as saved. The traffic was NOT tried: send a request, or look at the graph in Kiali.
-        Mend the object's source too.
+        ${params.object} is as saved. The traffic was NOT tested: send a request, or check the graph in Kiali. Fix the
+        object's source too.

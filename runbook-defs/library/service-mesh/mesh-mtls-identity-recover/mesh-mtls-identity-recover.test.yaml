@@ -19,7 +19,7 @@ cases:
     expect: { outcome: done, ran: [], message: "plain text: api. It would" }
   - name: the rule is corrected, and the policy of a window is deleted when time is over
     params: { namespace: shop, relaxFor: 30m }
-    people:
+    responders:
       - { at: conflicts, by: hanako, approve: true }
       - { at: conflicts, by: taro, approve: true }
       - { at: relax/window, by: hanako, approve: true }
@@ -29,7 +29,7 @@ cases:
   - name: an abort sets the namespace's own policy and the rule back
     params: { namespace: shop, relaxFor: 30m }
     answers: { policies: { items: [{ metadata: { namespace: shop, name: own }, spec: { mtls: { mode: STRICT } } }] } }
-    people:
+    responders:
       - { at: conflicts, by: hanako, approve: true }
       - { at: conflicts, by: taro, approve: true }
       - { at: relax/window, by: hanako, approve: true }
@@ -42,10 +42,10 @@ cases:
   - name: without STRICT plain text is no conflict
     answers: { policies: {} }
     expect: { outcome: no-action, ran: [] }
-  - name: somebody corrects the rule while people think
+  - name: someone corrects the rule before approval
     answers:
       mtls-strict/latest/rules: [{ items: [{ metadata: { name: api }, spec: { host: api, trafficPolicy: { tls: { mode: DISABLE } } } }] }, {}]
-    people: [{ at: conflicts, by: hanako, approve: true }, { at: conflicts, by: taro, approve: true }]
+    responders: [{ at: conflicts, by: hanako, approve: true }, { at: conflicts, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [], message: meanwhile }
   - name: a certificate of the mesh that ends is diagnosed
     alert: { name: CertManagerCertExpirySoon, labels: { cluster: prod-a, namespace: linkerd } }

@@ -1,12 +1,13 @@
 runbook: mesh-mtls-identity-recover
-title: Mend mTLS between the services of a mesh
+title: Fix mTLS between the services of a mesh
 category: service-mesh
 owner: "@platform-sre"
 summary: >-
-  For Istio, if people agree, corrects DestinationRules that switch TLS off towards a namespace that demands it, or with
+  For Istio, after approval, it corrects DestinationRules that disable TLS towards a namespace that requires it, or with
   "relaxFor" lets that namespace accept plain text for a while. For Istio and Linkerd it reads when the mesh's own certificates
-  end. Renewing an issuer goes to cluster-certificate-renew, and stale proxies to mesh-traffic-recover. Rotating a root, and
-  settings for single workloads or ports, are left to a person. AWS App Mesh was shut down in September 2026, and is not served.
+  expire. Renewing an issuer is handed over to cluster-certificate-renew, and stale proxies to mesh-traffic-recover. Rotating a
+  root, and settings for single workloads or ports, need manual work. AWS App Mesh was shut down in September 2026 and is not
+  supported.
 symptoms: [mTLS handshake fails, connection reset after PeerAuthentication STRICT, CERTIFICATE_VERIFY_FAILED in Envoy,
            trust anchor expires]
 target: cluster
@@ -14,9 +15,9 @@ lock: mtls/${params.namespace}
 premise:                                  # checked again after approval; if false, the run ends
   - mtls-strict: { namespace: "${params.namespace}", root: "${params.root}", relax: "${params.relaxFor.hasValue()}" }
 parameters:
-  namespace: { type: name, description: That of the servers that cannot be reached }
+  namespace: { type: name, description: The namespace of the servers that cannot be reached }
   root: { type: name, default: istio-system, description: Istio's root namespace }
-  relaxFor: { type: duration, optional: true, min: 5s, max: 2h, description: Accept plain text for so long }
+  relaxFor: { type: duration, optional: true, min: 5s, max: 2h, description: How long to accept plain text }
 triggers:                                 # it only diagnoses
   - source: alertmanager
     when: >-
@@ -28,7 +29,7 @@ triggers:                                 # it only diagnoses
 preflight:
   - { id: it, run: mtls-state, with: { namespace: "${params.namespace}", root: "${params.root}" } }
   - id: ends
-    title: Hours until the first certificate of the mesh ends
+    title: Hours until the first certificate of the mesh expires
     action: prometheus.query
     with:
       query: >-
@@ -45,23 +46,23 @@ decide:
       outcome: handed-over
       message: >-
         A root or issuer of the mesh has ${counted(int(steps.ends.value.orValue(0.0)), "hour")} left. Renew an issuer of cert-manager with
-        cluster-certificate-renew. For a root: add the new one to the trusted ones, restart all proxies, issue from it, and only
-        then remove the old one. If it has ended, replace both at once and restart everything.
+        cluster-certificate-renew. For a root: add the new one to the trusted ones, restart all proxies, issue from it, and only then
+        remove the old one. If it has expired, replace both at once and restart everything.
   - id: well
     when: "!vars.relax && size(steps.it.conflicts) == 0"
     finish:
       outcome: no-action
       message: >-
-        No DestinationRule of ${params.namespace} contradicts its policy. If it is STRICT and callers lack a sidecar, give "relaxFor"
-        while they get one. Else look at the clocks of the nodes, at rules in the callers' namespaces, and at
-        istioctl proxy-config secret or linkerd check --proxy.
+        No DestinationRule of ${params.namespace} contradicts its policy. If it is STRICT and callers lack a sidecar, specify
+        "relaxFor" while they get one. Otherwise check the clocks of the nodes, rules in the callers' namespaces, and istioctl
+        proxy-config secret or linkerd check --proxy.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.namespace} demands mTLS. Rules that make callers send plain text: ${listed(steps.it.conflicts, "none")}. It would set
-        them to ISTIO_MUTUAL, and accept plain text only if you gave "relaxFor". Look at who changed the policy or the rules.
+        ${params.namespace} requires mTLS. Rules that make callers send plain text: ${listed(steps.it.conflicts, "none")}. It would
+        set them to ISTIO_MUTUAL, and accept plain text only if you gave "relaxFor". Check who changed the policy or the rules.
 
 protect:
   - id: before
@@ -104,4 +105,4 @@ act:
   - id: mended
     finish:
       outcome: done
-      message: ${params.namespace} demands mTLS, and no rule of it contradicts that. Try a request, and put corrected rules into Git.
+      message: ${params.namespace} requires mTLS, and no rule of it contradicts that. Try a request, and commit corrected rules to Git.

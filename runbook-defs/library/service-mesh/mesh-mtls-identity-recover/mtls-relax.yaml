@@ -1,11 +1,11 @@
 block: mtls-relax
 title: Let a namespace accept plain text for a while
-summary: Asks, sets PERMISSIVE, and takes that back when people are done, when the time is over, or when the run is undone.
+summary: After approval, sets PERMISSIVE. Reverts that when a responder ends it, when the time is up, or when the run is undone.
 parameters:
-  namespace: { type: name, description: That of the servers }
+  namespace: { type: name, description: The namespace of the servers }
   policy: { type: string, description: Its own PeerAuthentication; empty if it has none }
   mode: { type: string, description: The mode of that }
-  period: { type: duration, min: 5s, max: 2h, description: For how long at most }
+  period: { type: duration, min: 5s, max: 2h, description: The maximum duration }
 steps:
   - id: window
     gate: >-
@@ -18,7 +18,7 @@ steps:
         action: kubernetes.apply
         with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}", force: true,
                 name: '${params.policy == "" ? "tasuki-permissive" : params.policy}', manifest: { spec: { mtls: { mode: PERMISSIVE } } } }
-        undo: { none: It is taken back at the end in any case. }
+        undo: { none: It is always reverted at the end. }
       - id: opened
         action: kubernetes.get
         with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}",
@@ -29,13 +29,13 @@ steps:
         on-timeout: undo
       - id: work
         ask:
-          text: ${params.namespace} accepts plain text for ${params.period}. Answer when its callers have sidecars, to end that early.
+          text: ${params.namespace} accepts plain text for ${params.period}. Answer when its callers have sidecars, to end this early.
           who: ["@owner"]
           within: ${params.period}
         on-timeout: continue
     finally:
       - id: close
-        title: Set the mode from before
+        title: Restore the previous mode
         when: params.policy != ""
         action: kubernetes.patch
         with: { apiVersion: security.istio.io/v1, kind: PeerAuthentication, namespace: "${params.namespace}",

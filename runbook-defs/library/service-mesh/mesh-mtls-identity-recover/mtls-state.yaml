@@ -1,7 +1,7 @@
 block: mtls-state
 title: Read which mode of mTLS Istio asks for in a namespace, and which rules contradict it
 parameters:
-  namespace: { type: name, description: That of the servers }
+  namespace: { type: name, description: The namespace of the servers }
   root: { type: name, description: Istio's root namespace }
 steps:
   - on-failure: continue                  # Linkerd has neither kind
@@ -19,7 +19,7 @@ steps:
       - id: rules
         action: kubernetes.list
         with: { apiVersion: networking.istio.io/v1, kind: DestinationRule, namespace: "${params.namespace}" }
-        keep:                             # only for its own Services: a host outside may well want plain text
+        keep:                             # only for its own Services: a host outside may want plain text
           plain: >-
             result.items.filter(r, r.?spec.?trafficPolicy.?tls.?mode.orValue("") == "DISABLE"
             && string(r.spec.host).matches("^[-a-z0-9]+$|[.]" + params.namespace + "[.]svc[.]")).map(r, string(r.metadata.name))

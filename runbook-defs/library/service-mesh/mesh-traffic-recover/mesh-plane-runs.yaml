@@ -1,5 +1,5 @@
 block: mesh-plane-runs
-title: Does the mesh's control plane run? If not, end the run
+title: Check that the mesh's control plane is running, and end the run if it is not
 steps:
   - id: each
     foreach: { in: [app=istiod, linkerd.io/control-plane-component], as: selector }

@@ -1,12 +1,12 @@
 block: mesh-policy-suspend
-title: Ask, suspend an AuthorizationPolicy for a while, and end the run
+title: Suspend an AuthorizationPolicy for a while after approval, and end the run
 summary: >-
   Marks the policy with istio.io/dry-run, so that sidecars only log what it would decide. Nothing is deleted. The mark is
-  set to "false" when people are done, when the time is over, or when the run is undone.
+  set to "false" when a responder ends the suspension, when the time is up, or when the run is undone.
 parameters:
   namespace: { type: name, description: Its namespace }
   name: { type: string, description: Name of the policy }
-  period: { type: duration, min: 5s, max: 2h, description: For how long at most }
+  period: { type: duration, min: 5s, max: 2h, description: The maximum duration }
 steps:
   - id: was
     action: kubernetes.get
@@ -30,7 +30,7 @@ steps:
       outcome: done
       message: >-
         The ${steps.was.kind} policy ${params.name} is enforced. It would suspend it for up to ${params.period}. ${vars.effect.en}.
-        Look at whether it was meant to keep somebody out, and for rbac_access_denied in the proxy's log.
+        Check whether it was meant to keep someone out, and for rbac_access_denied in the proxy's log.
   - id: window
     title: Suspend the policy
     gate: Suspend the ${steps.was.kind} policy ${params.namespace}/${params.name} for up to ${params.period}? ${vars.effect.en}.
@@ -41,7 +41,7 @@ steps:
         action: kubernetes.patch
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${params.name}",
                 uid: "${steps.was.uid}", patch: { metadata: { annotations: { istio.io/dry-run: "true" } } } }
-        undo: { none: The policy is enforced again at the end in any case. }
+        undo: { none: The policy is always enforced again at the end. }
       - id: marked
         action: kubernetes.get
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${params.name}" }
@@ -51,12 +51,12 @@ steps:
         on-timeout: undo
       - id: work
         ask:
-          text: ${params.name} is suspended for ${params.period}. Mend or delete it at its source. Your answer ends the suspension at once.
+          text: ${params.name} is suspended for ${params.period}. Fix or delete it at its source. Your answer ends the suspension at once.
           who: ["@owner"]
           within: ${params.period}
         on-timeout: continue
     finally:
-      - id: left                          # a list, since people may have deleted it
+      - id: left                          # a list, since someone may have deleted it
         action: kubernetes.list
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}",
                 fields: "metadata.name=${params.name}" }
@@ -71,6 +71,6 @@ steps:
     when: state.work != "done"
     finish:
       outcome: handed-over
-      message: Nobody answered, and the suspension of ${params.name} is over. Unless it was mended, requests fail again.
+      message: Nobody answered, and the suspension of ${params.name} is over. Unless it was fixed, requests fail again.
   - id: over
-    finish: { outcome: done, message: "The suspension of ${params.name} is over. The requests were NOT checked: look at their errors." }
+    finish: { outcome: done, message: "The suspension of ${params.name} is over. The requests were NOT checked: check their errors." }

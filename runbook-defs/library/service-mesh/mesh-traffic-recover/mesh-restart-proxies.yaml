@@ -13,7 +13,7 @@ steps:
       outcome: done
       message: >-
         ${vars.workload} has ${steps.app.available} of ${counted(steps.app.desired, "pod")} available. It would restart them.
-        Look at istioctl proxy-status or linkerd check --proxy.
+        Check istioctl proxy-status or linkerd check --proxy.
   - id: proof
     title: Save the logs of one pod and its proxy as evidence
     when: steps.app.fault.pod != ""
@@ -28,7 +28,7 @@ steps:
           { namespace: "${params.namespace}", workload: "${vars.workload}", revision: "${steps.app.release.revision}" }
     action: kubernetes.rollout
     with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
   - id: healthy
     run: workload-healthy
     with: { namespace: "${params.namespace}", workload: "${vars.workload}", steady: "${params.steady}" }

@@ -4,7 +4,7 @@ parameters:
   namespace: { type: name, description: Its namespace }
   service: { type: name, description: The Service whose requests fail }
   from: { type: string, description: The bad destination; empty for one without Ready pods }
-  restart: { type: bool, description: "A person asks for a restart or a suspension, which does not depend on the route" }
+  restart: { type: bool, description: "The requester asks for a restart or a suspension, which does not depend on the route" }
 steps:
   - { id: latest, action: mesh.route, with: { namespace: "${params.namespace}", service: "${params.service}" } }
   - id: fails

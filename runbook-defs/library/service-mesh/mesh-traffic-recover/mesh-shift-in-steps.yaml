@@ -8,7 +8,7 @@ parameters:
   from: { type: string, description: The destination that loses the traffic }
   to: { type: string, description: The destination that gets the traffic }
   weights: { type: list, of: int, max: 200, description: The weights before the first step }
-  percents: { type: list, of: int, max: 5, description: How much is moved after each step }
+  percents: { type: list, of: int, max: 5, description: The share that has been moved after each step }
   pods: { type: int, description: The Ready pods that it needs }
   hold: { type: duration, min: 5s, max: 15m, description: How long to watch after each step }
   errorRate: { type: text, max: 4000, description: PromQL for the share of requests that fail }
@@ -32,7 +32,7 @@ steps:
             weights: "${params.weights}", percent: "${percent}" }
         undo:
           - id: restore
-            title: Put the first weights back
+            title: Restore the first weights
             action: mesh.shift
             with:
               { namespace: "${input.namespace}", route: "${input.route}", from: "${input.from}", to: "${input.to}",
@@ -54,5 +54,5 @@ steps:
         with: { query: "${params.errorRate}" }
         until: result.found && result.value <= steps.baseline.value.orValue(0.0) + 0.01
         within: 1m                        # then the run is held
-        on-failure: continue              # else no run could start without Prometheus
+        on-failure: continue              # otherwise no run could start without Prometheus
       - { id: compared, assert: state.noWorse != "failed", message: Prometheus stopped answering., on-failure: hold }

@@ -5,7 +5,7 @@ summary: >-
   Ready な Pod がない宛先からは一度に、指定した宛先からは 10、50、100 % と段階的に移します。重みは残り、Argo CD の自動同期は停止したままです。
   代わりに、設定が古いプロキシや istiod の再起動、AuthorizationPolicy の一時停止もできます。
   DENY を止めると通る通信が増えます。ALLOW を止めるとすべての呼び出し元が通り、他の ALLOW が残る場合は逆に通る通信が減ります。
-  ルートのその他の変更、EnvoyFilter、メッシュのリビジョンは、人が管理元で元に戻します。
+  ルートのその他の変更、EnvoyFilter、メッシュのリビジョンは、管理元で手動で元に戻します。
 symptoms.1: 503 no healthy upstream
 symptoms.2: カナリアがエラーを返す
 symptoms.3: Istio や Linkerd の 5xx

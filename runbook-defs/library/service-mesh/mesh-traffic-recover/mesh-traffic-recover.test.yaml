@@ -27,7 +27,7 @@ cases:
     expect: { outcome: done, message: "api/v2, which has 0 Ready pods", ran: [] }
 
   - name: a destination without pods loses its traffic at once
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
     expect:
@@ -43,7 +43,7 @@ cases:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
           { name: api/v2, weight: 20, ready: 1 }] }
       prometheus.query: { error: invalid }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
     expect:
@@ -58,7 +58,7 @@ cases:
         { routes: [VirtualService/api], managedBy: { tool: argocd, name: shop },
           destinations: [{ name: api/v1, weight: 80, ready: 3 }, { name: api/v2, weight: 20, ready: 0 }] }
       copes: { error: denied }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
       - { at: traffic/each.0/copes, by: taro, choose: undo, reason: it did not help }
@@ -74,16 +74,16 @@ cases:
       mesh.route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
           { name: api/v2, weight: 20, ready: 5, pods: 5 }] }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
       - { at: move, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
 
-  - name: the pods come back while people think
+  - name: the pods come back before approval
     answers:
       mesh-route-fails/latest: [{ destinations: [{ weight: 20, ready: 0 }] }, { destinations: [{ weight: 20, ready: 1 }] }]
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
     expect: { outcome: no-action, message: "any more", ran: [] }
@@ -95,7 +95,7 @@ cases:
           { name: api/v2, weight: 20, ready: -1 }] }
     expect: { outcome: handed-over, message: "No bad destination", ran: [] }
 
-  - name: a route without a healthy destination is left to a person
+  - name: a route without a healthy destination is handed over
     answers:
       route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 0 },
@@ -122,7 +122,7 @@ cases:
       log: {}
       manifest: {}
       events: {}
-    people:
+    responders:
       - { at: proxies/restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [proxies/restart], message: web is restarted }
 
@@ -131,7 +131,7 @@ cases:
     answers:
       kubernetes.workload: {}
       workload-may-roll/current: { rolls: true, available: 3, needed: 2 }
-    people:
+    responders:
       - { at: proxies/restart, by: hanako, approve: true }
       - { at: proxies/restart, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [] }
@@ -140,7 +140,7 @@ cases:
     answers:
       mesh.route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, pods: 10 }] }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
       - { at: move, by: taro, choose: abort, reason: the guard holds the run }
@@ -152,14 +152,14 @@ cases:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, pods: 0 }] }
     expect: { outcome: refused, message: pods=N, ran: [] }
 
-  - name: a person says how many pods suffice, and rising errors stop the next step
+  - name: a responder says how many pods suffice, and rising errors stop the next step
     params: { from: api/v2, pods: 1 }
     answers:
       mesh.route:
         { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 5, ready: 1 }, { name: api/v2, weight: 95, ready: 4, pods: 4 }] }
       baseline: { found: true, value: 0.1 }
       traffic/each.1/noWorse: { found: true, value: 0.3 }
-    people:
+    responders:
       - { at: move, by: hanako, approve: true }
       - { at: move, by: taro, approve: true }
       - { at: traffic/each.1/noWorse, by: taro, choose: undo, reason: it gets worse }
@@ -181,23 +181,23 @@ cases:
 
   - name: a policy is enforced again when nobody answers
     params: { suspend: no-batch }
-    people:
+    responders:
       - { at: policy/window, by: hanako, approve: true }
       - { at: policy/window, by: taro, approve: true }
       - { at: policy/work, silent: true }
     expect: { outcome: handed-over, ran: [policy/mark],
               inputs: { policy/mark: { uid: u5 }, policy/unmark: { patch: { metadata: { annotations: { istio.io/dry-run: "false" } } } } } }
 
-  - name: a policy that people deleted meanwhile stays deleted
+  - name: a policy that someone deleted meanwhile stays deleted
     params: { suspend: no-batch }
     answers: { left: {} }
-    people:
+    responders:
       - { at: policy/window, by: hanako, approve: true }
       - { at: policy/window, by: taro, approve: true }
       - { at: policy/work, by: jiro, answer: {} }
     expect: { outcome: done, ran: [policy/mark], finally: [policy/left] }
 
-  - name: somebody else's dry run is not ended
+  - name: someone else's dry run is not ended
     params: { suspend: no-batch }
     answers: { was: { metadata: { annotations: { istio.io/dry-run: "true" } } } }
     expect: { outcome: refused, message: istio.io/dry-run already, ran: [] }

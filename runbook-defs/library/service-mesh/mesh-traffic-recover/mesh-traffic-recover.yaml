@@ -3,11 +3,11 @@ title: Move mesh traffic away from a destination that fails
 category: service-mesh
 owner: "@platform-sre"
 summary: >-
-  Reads the VirtualService or HTTPRoute of a Service. Once people agree, moves traffic to the healthy destination of the same
-  rule: at once from one without Ready pods, in steps of 10, 50 and 100 % from one that you name. The weights stay, and Argo CD's
-  auto-sync stays paused. Instead it can restart stale proxies or istiod, or suspend an AuthorizationPolicy for a while:
-  without a DENY policy more gets through; without an ALLOW policy every caller does, or, if another ALLOW remains, fewer.
-  A person reverts other edits of routes, EnvoyFilters and mesh revisions at their source.
+  Reads the VirtualService or HTTPRoute of a Service. After approval, moves traffic to the healthy destination of the same rule:
+  at once from a destination without Ready pods, or in steps of 10, 50 and 100 % from one that you specify. The weights stay, and
+  Argo CD's auto-sync stays paused. Alternatively it restarts stale proxies or istiod, or suspends an AuthorizationPolicy for a
+  while. Suspending a DENY policy allows more requests. Suspending an ALLOW policy allows every caller or, if another ALLOW
+  policy remains, fewer. You must revert other changes to routes, EnvoyFilters and mesh revisions at their source.
 symptoms: [503 no healthy upstream, canary returns errors, Istio or Linkerd 5xx, proxy configuration is stale]
 target: cluster
 max-duration: 1h
@@ -21,12 +21,12 @@ parameters:
   from: { type: string, default: "", max: 320, description: The bad destination; empty for one without Ready pods }
   restart: { type: string, default: "", max: 253, description: A Deployment to restart instead of moving traffic }
   suspend: { type: string, default: "", max: 253, description: An AuthorizationPolicy of Istio to suspend instead }
-  suspendFor: { type: duration, default: 30m, min: 5s, max: 2h, description: For how long at most }
+  suspendFor: { type: duration, default: 30m, min: 5s, max: 2h, description: The maximum duration }
   pods: { type: int, optional: true, min: 1, max: 2000, description: Ready pods that the good destination needs }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   hold: { type: duration, default: 5m, min: 5s, max: 15m, description: How long to watch after each step }
   steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long Istio's errors must stay under 0.1 % }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute; the rules have to sum by the labels read here
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute; the rules have to sum by the labels read here
   - source: alertmanager
     when: alert.name in ["IstioHigh5xxErrorRate", "IstioHigh4xxErrorRate"] && alert.labels.destination_service_name != ""
     target: ${alert.labels.cluster}
@@ -43,10 +43,10 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     with: { namespace: istio-system, service: istiod, restart: istiod }
     start: propose
 
-steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
-  - { id: single, assert: 'params.restart == "" || params.suspend == ""', message: Give either "restart" or "suspend". }
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
+  - { id: single, assert: 'params.restart == "" || params.suspend == ""', message: Specify either "restart" or "suspend". }
   - { id: control, run: mesh-plane-runs }
-  - { id: policy, when: params.suspend != "", run: mesh-policy-suspend,          # asks, and ends the run
+  - { id: policy, when: params.suspend != "", run: mesh-policy-suspend,          # needs approval, and ends the run
       with: { namespace: "${params.namespace}", name: "${params.suspend}", period: "${params.suspendFor}" } }
   - set:
       errorRate: >-
@@ -54,7 +54,7 @@ steps:                                    # a false assert undoes and ends the r
         'reporter="source",destination_service_namespace="' + params.namespace + '",destination_service_name="' + params.service + '"')
   - id: proxies
     when: params.restart != ""
-    run: mesh-restart-proxies             # asks first
+    run: mesh-restart-proxies             # needs approval
     with: { namespace: "${params.namespace}", name: "${params.restart}", steady: "${params.hold}" }
   - when: params.restart == ""
     steps:
@@ -74,8 +74,8 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: handed-over
           message: >-
-            No bad destination was found for ${params.service}: ${listed(vars.shown.en, "it has no route")}. Look at the errors by
-            version and at istioctl proxy-status; then start again with from=DESTINATION, restart=DEPLOYMENT or, for a 403, suspend=POLICY.
+            No bad destination was found for ${params.service}: ${listed(vars.shown.en, "it has no route")}. Check the errors by version
+            and istioctl proxy-status; then start again with from=DESTINATION, restart=DEPLOYMENT or, for a 403, suspend=POLICY.
       - set:                              # has Ready pods, and stands beside the bad one in each of its rules
           good: >-
             distinct(vars.all.filter(d, d.ready > 0 && d.name != vars.bad[0].name && vars.bad.all(b,
@@ -93,8 +93,9 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: done
           message: >-
-            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${counted(vars.bad[0].ready, "Ready pod")} (${vars.shown.en}).
-            It would move that traffic to ${vars.good[0]}. Look at whether that can take the load, and who changed the route.
+            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${counted(vars.bad[0].ready, "Ready pod")}
+            (${vars.shown.en}). It would move that traffic to ${vars.good[0]}. Check whether that can take the load, and who changed the
+            route.
       - id: sized                         # with no pods to compare, the good one's load may at most double
         assert: >-
           params.pods.hasValue() || vars.bad[0].pods > 0
@@ -136,12 +137,12 @@ steps:                                    # a false assert undoes and ends the r
     finish:
       outcome: done
       message: >-
-        The change is made, but the error rate was NOT checked. Look at it.${params.restart == ""
-        ? " Put the new weights into Git; if Argo CD's auto-sync was paused, switch it on after that." : ""}
+        The change is made, but the error rate was NOT checked. Check it.${params.restart == "" ? " Put the new weights
+        into Git; if Argo CD's auto-sync was paused, switch it on after that." : ""}
   - id: moved
     when: params.restart == ""
     finish:
       outcome: done
-      message: The traffic is moved. Put the new weights into Git; if Argo CD's auto-sync was paused, switch it on after that.
+      message: The traffic is moved. Commit the new weights to Git; if Argo CD's auto-sync was paused, switch it on after that.
   - id: restarted
     finish: { outcome: done, message: "${params.restart} is restarted, and the error rate of ${params.service} is under 0.1 %. No route was changed." }

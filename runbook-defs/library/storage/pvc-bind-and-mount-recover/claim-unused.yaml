@@ -4,7 +4,7 @@ parameters:
   volume: { type: string, description: Name of the PersistentVolume }
 steps:
   - { id: volume, action: kubernetes.get, with: { kind: PersistentVolume, name: "${params.volume}" } }
-  - { id: ebs, assert: steps.volume.volumeId.startsWith("vol-"), message: Only of an EBS volume can EC2 say who has it. }
+  - { id: ebs, assert: steps.volume.volumeId.startsWith("vol-"), message: EC2 can report attachments only for an EBS volume. }
   - id: disk
     action: aws.call
     with: { service: ec2, operation: DescribeVolumes, params: { volumeIds: ["${steps.volume.volumeId}"] } }

@@ -17,46 +17,46 @@ given:
     detach: { gone: true }
     bound: { ready: true }
     mounted: {}
-  people: [{ at: detach, by: hanako, approve: true }, { at: detach, by: taro, approve: true }]
+  responders: [{ at: detach, by: hanako, approve: true }, { at: detach, by: taro, approve: true }]
 cases:
   - name: diagnose finds the attachment to a node that is gone
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "attached to n1, which no longer exists" }
   - name: diagnose finds a driver that is silent
     mode: diagnose
     answers: { claim: { phase: Pending } }
-    people: []
-    expect: { outcome: done, ran: [], message: ebs-csi-controller has said nothing }
+    responders: []
+    expect: { outcome: done, ran: [], message: ebs-csi-controller has reported nothing }
   - name: the stale attachment is deleted
     expect: { outcome: done, ran: [detach], inputs: { detach: { name: csi-1, uid: u1 } } }
   - name: a volume that an instance still has is left alone
     answers: { claim-unused/disk: { volumes: [{ attachments: [{ instanceId: i-1 }] }] } }
-    more-people: [{ at: detach, by: taro, choose: abort, reason: it may write }]
+    more-responders: [{ at: detach, by: taro, choose: abort, reason: it may write }]
     expect: { outcome: aborted, ran: [] }
-  - name: a silent driver is restarted, and an abort has nothing to take back
+  - name: a silent driver is restarted, and an abort has nothing to revert
     answers: { claim: { phase: Pending }, bound: { error: denied } }
-    people: [{ at: restart, by: hanako, approve: true }, { at: bound, by: taro, choose: abort, reason: no help }]
+    responders: [{ at: restart, by: hanako, approve: true }, { at: bound, by: taro, choose: abort, reason: no help }]
     expect: { outcome: aborted, ran: [restart], undone: [] }
   - name: a refusal of the driver is shown
     answers:
       claim: { phase: Pending }
       events: { events: [{ about: PersistentVolumeClaim shop/data, type: Warning, message: UnauthorizedOperation }] }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: UnauthorizedOperation }
   - name: an attachment to a node that runs is not touched
     answers: { nodes: { items: [{ name: n1, ready: true }] } }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: "Last warning: Multi-Attach error" }
   - name: a dead node has its own runbook
     answers: { nodes: { items: [{ name: n1 }] } }
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: NotReady }
   - name: a claim in use needs nothing
     answers: { pods: {} }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: the pod starts while people think
+  - name: the pod starts before approval
     answers: { claim-stuck/latest/pods: [{ items: [{ phase: Pending, claims: [data] }] }, {}] }
     expect: { outcome: no-action, ran: [], message: any more }
   - name: an alert names the claim

@@ -3,10 +3,10 @@ title: Get a claim bound and its volume mounted
 category: storage
 owner: "@platform-sre"
 summary: >-
-  Finds out why a claim is not bound, or why pods wait for its volume. If people agree, it deletes an attachment to a node
-  that no longer exists, once EC2 says that the volume is free, or restarts a CSI controller that does not answer, which
-  needs "may-change: [kube-system]". Neither can be taken back. It never forces a detach, and removes no finalizer.
-  StorageClasses, the driver's IAM role, zones and the mount targets of EFS are named and left to a person.
+  Finds out why a claim is not bound, or why pods wait for its volume. After approval, it deletes an attachment to a node
+  that no longer exists, once EC2 confirms that the volume is free. Or it restarts an unresponsive CSI controller, which
+  needs "may-change: [kube-system]". Neither can be undone. It never forces a detach or removes a finalizer.
+  StorageClasses, the driver's IAM role, zones and EFS mount targets are reported but need manual work.
 symptoms: [PVC stays Pending, FailedAttachVolume, FailedMount, pod hangs in ContainerCreating, volume node affinity conflict]
 target: cluster
 max-duration: 45m
@@ -44,7 +44,7 @@ decide:
       outcome: handed-over
       message: >-
         ${params.claim} is ${steps.it.claim.phase}. Its StorageClass: ${listed(steps.it.claim.storageClass, "none")}. Last
-        warning: ${listed(steps.it.warning, "none")}. Look at whether the class exists, and at the IAM role and KMS key of its
+        warning: ${listed(steps.it.warning, "none")}. Check whether the class exists, and the IAM role and KMS key of its
         driver. Without a warning it may only wait for its first pod: use pod-pending-resolve.
   - id: unmounted
     when: steps.it.claim.ready && !vars.stale
@@ -60,14 +60,14 @@ decide:
       outcome: done
       message: >-
         The volume of ${params.claim} counts as attached to ${steps.it.stale[0].nodeName}, which no longer exists. It would
-        delete that attachment. Look at why the CSI controller has not.
+        delete that attachment. Check why the CSI controller has not.
   - id: findingSilent
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.claim} is not bound, and ${vars.controller} has said nothing. It would restart that controller.
-        Look at whether it is installed, and at its logs.
+        ${params.claim} is not bound, and ${vars.controller} has reported nothing. It would restart that controller.
+        Check whether it is installed, and its logs.
 
 protect:
   - id: before
@@ -88,7 +88,7 @@ act:
     undo: { none: Kubernetes attaches the volume where its pod is. }
   - id: released
     assert: steps.detach.gone.orValue(true)
-    message: The CSI controller does not let the attachment go. Look at its logs; do not remove the finalizer.
+    message: The CSI controller does not release the attachment. Check its logs; do not remove the finalizer.
     on-failure: hold
   - id: restart
     title: Restart the CSI controller
@@ -97,7 +97,7 @@ act:
     lock: workload/kube-system/Deployment/${vars.controller}
     action: kubernetes.rollout
     with: { op: restart, kind: Deployment, namespace: kube-system, name: "${vars.controller}" }
-    undo: { none: A restart cannot be taken back. }
+    undo: { none: A restart cannot be undone. }
 
 verify:
   - id: bound

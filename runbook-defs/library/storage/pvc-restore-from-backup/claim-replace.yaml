@@ -1,5 +1,5 @@
 block: claim-replace
-title: Put a claim from a VolumeSnapshot in the place of another, whose volume is kept
+title: Replace a claim with one from a VolumeSnapshot, and keep the old volume
 parameters:
   namespace: { type: name, description: Its namespace }
   claim: { type: name, description: Its name }
@@ -11,10 +11,10 @@ parameters:
 steps:
   - set: { like: params.like.split(" ") }
   - id: retain
-    title: Keep the old volume when its claim goes
+    title: Keep the old volume when its claim is deleted
     action: kubernetes.patch
     with: { kind: PersistentVolume, name: "${params.volume}", patch: { spec: { persistentVolumeReclaimPolicy: Retain } } }
-    undo: { none: A volume that is retained loses nothing. }
+    undo: { none: Retaining a volume loses no data. }
   - id: remove
     title: Delete the old claim
     action: kubernetes.delete
@@ -25,7 +25,7 @@ steps:
         action: kubernetes.patch
         with: { kind: PersistentVolume, name: "${params.volume}", patch: { spec: { claimRef: { uid: "", resourceVersion: "" } } } }
       - id: rebind
-        title: Make a claim for the old volume
+        title: Create a claim for the old volume
         action: kubernetes.apply
         with:
           kind: PersistentVolumeClaim
@@ -37,7 +37,7 @@ steps:
                 resources: { requests: { storage: "${vars.like[2]}" } }, accessModes: '${vars.like[3].split(",")}' }
   - { id: removed, assert: steps.remove.gone, message: "Something still uses ${params.claim}.", on-failure: hold }
   - id: create
-    title: Make the claim anew from the snapshot
+    title: Recreate the claim from the snapshot
     action: kubernetes.apply
     with:
       kind: PersistentVolumeClaim

@@ -19,54 +19,54 @@ given:
     kubernetes.delete: { gone: true }
     create: { uid: u2 }
     running: { done: true }
-  people: [{ at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true }]
+  responders: [{ at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true }]
 cases:
   - name: diagnose says when the snapshot was taken
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "taken at 2026-01-05T02:00:00Z" }
   - name: the old volume is retained before its claim goes
-    more-people: [{ at: check, by: hanako, answer: {} }]
+    more-responders: [{ at: check, by: hanako, answer: {} }]
     expect:
       outcome: done
       ran: [down/statefulSet, swap/retain, swap/remove, swap/create, up/statefulSet]
       inputs: { swap/create: { manifest: { spec: { resources: { requests: { storage: "2147483648" } } } } } }
   - name: wrong data from EBS is undone, and the old volume is bound again
     params: { namespace: shop, claim: data, workload: Deployment/db, snapshot: snap-0a1b2c3d }
-    more-people: [{ at: check, by: taro, choose: abort, reason: too old }]
+    more-responders: [{ at: check, by: taro, choose: abort, reason: too old }]
     expect:
       undone: [up/deployment, swap/create, swap/remove, down/deployment]
       inputs: { swap/remove/undo/rebind: { manifest: { spec: { volumeName: pv-1 } } }, swap/create/undo/discard: { uid: u2 } }
   - name: a snapshot of another claim is refused
     params: { claim: data }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: "is data-db-0, and data was expected" }
   - name: a snapshot of another volume of EBS is refused
     params: { snapshot: snap-0a1b2c3d }
     answers: { disk: { volumeId: vol-2 } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: takenOf=vol-1 }
   - name: a snapshot of an unknown source is refused
     answers: { inCluster: { status: { readyToUse: true } } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: takenOf=unknown }
   - name: a workload that does not use the claim is not stopped
     answers: { pods: { items: [{ claims: [other] }] } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: No pod of StatefulSet/db uses data-db-0 }
-  - name: a snapshot that was taken anew under its name is not what people approved
+  - name: a snapshot that was taken again under its name is not what the approvers approved
     answers: { snapshot-usable/latest/inCluster: { status: { readyToUse: true, creationTime: "2026-01-05T09:00:00Z" } } }
-    more-people: [{ at: restore, by: taro, choose: abort, reason: it has the damage }]
+    more-responders: [{ at: restore, by: taro, choose: abort, reason: it has the damage }]
     expect: { outcome: aborted, ran: [] }
   - name: a StatefulSet that does not come up with the chosen data of another claim gets its old volume back
     params: { claim: data, takenOf: data-db-0 }
     answers: { running: { error: denied } }
-    more-people: [{ at: running, by: taro, choose: undo, reason: it does not start }]
+    more-responders: [{ at: running, by: taro, choose: undo, reason: it does not start }]
     expect: { undone: [up/statefulSet, swap/create, swap/remove, down/statefulSet] }
   - name: a StatefulSet that deletes its claims is not scaled down
     answers: { policy: { spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: Delete } } } }
-    people: []
+    responders: []
     expect: { outcome: refused, ran: [], message: whenScaled }
-  - name: the snapshot goes while people think
+  - name: the snapshot goes before approval
     answers: { snapshot-usable/latest/inCluster: [{ status: { readyToUse: true } }, {}] }
     expect: { outcome: no-action, ran: [], message: any more }

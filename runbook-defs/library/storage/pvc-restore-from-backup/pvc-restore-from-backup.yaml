@@ -3,12 +3,12 @@ title: Restore a claim from a snapshot
 category: storage
 owner: "@platform-sre"
 summary: >-
-  If people agree, stops all pods of the workload, makes its claim anew from a VolumeSnapshot or a snapshot of EBS (also one
-  of AWS Backup), starts the pods, and has a person check the data. The old volume is kept until somebody deletes it, and an
-  undo goes back to it. It refuses a snapshot of another claim or volume unless "takenOf" names that, and a workload whose
-  pods do not use the claim. The new claim has none of the old one's labels and annotations.
-  For a claim that was deleted, make an empty one first. EFS, sets of volumes that must fit each other, and a scan for
-  malware are left to a person.
+  After approval, stops all pods of the workload, recreates its claim from a VolumeSnapshot or an EBS snapshot (including
+  one from AWS Backup), starts the pods, and asks a responder to check the data. The old volume is kept until someone
+  deletes it, and an undo returns to it. It refuses a snapshot of another claim or volume unless "takenOf" names that
+  source, and a workload whose pods do not use the claim. The new claim has none of the old one's labels and annotations. If
+  the claim was deleted, create an empty one first. EFS, sets of volumes that must be consistent with each other, and
+  malware scans need manual work.
 symptoms:
   - data on a volume is corrupt
   - files were deleted
@@ -22,7 +22,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   namespace: { type: name, description: Its namespace }
   claim: { type: name, description: The PersistentVolumeClaim }
-  workload: { type: string, pattern: "(Deployment|StatefulSet)/[-a-z0-9.]+", description: What uses it; such as StatefulSet/db }
+  workload: { type: string, pattern: "(Deployment|StatefulSet)/[-a-z0-9.]+", description: "The workload that uses it, such as StatefulSet/db" }
   snapshot: { type: name, description: A VolumeSnapshot in the namespace; or snap-ID of EBS }
   takenOf: { type: string, default: "", max: 253,
              description: "To accept a snapshot of another claim or volume: its name or vol-ID, or unknown" }
@@ -79,11 +79,11 @@ decide:
       outcome: done
       message: >-
         ${params.snapshot} is ready; it was taken at ${steps.source.at} of ${listed(steps.source.of, "an unknown volume")}. It would
-        stop the ${counted(steps.app.desired, "pod")} of ${params.workload}, and restore ${params.claim}. Look at whether it is from
+        stop the ${counted(steps.app.desired, "pod")} of ${params.workload}, and restore ${params.claim}. Check whether it is from
         before the damage.
   - id: unmanaged
     assert: params.paused || !(steps.app.managedBy.tool in ["argocd", "flux", "controller"])
-    message: ${steps.app.managedBy.tool} would start the pods, or make an empty claim. Pause it, and give "paused".
+    message: ${steps.app.managedBy.tool} would start the pods, or make an empty claim. Pause it, and specify "paused".
 
 act:
   - id: restore

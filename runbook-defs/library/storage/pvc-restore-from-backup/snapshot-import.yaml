@@ -1,11 +1,11 @@
 block: snapshot-import
-title: Make a snapshot of EBS known as a VolumeSnapshot of the same name
+title: Import an EBS snapshot as a VolumeSnapshot of the same name
 parameters:
   namespace: { type: name, description: Where it is needed }
   snapshot: { type: name, description: Its id }
 steps:
   - id: content
-    title: Make a VolumeSnapshotContent that never deletes the snapshot
+    title: Create a VolumeSnapshotContent that never deletes the snapshot
     action: kubernetes.apply
     with:
       apiVersion: snapshot.storage.k8s.io/v1
@@ -17,7 +17,7 @@ steps:
             volumeSnapshotRef: { namespace: "${params.namespace}", name: "${params.snapshot}" } }
     undo: { none: It only names the snapshot. }
   - id: named
-    title: Make its VolumeSnapshot
+    title: Create its VolumeSnapshot
     action: kubernetes.apply
     with:
       { apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, namespace: "${params.namespace}", name: "${params.snapshot}",

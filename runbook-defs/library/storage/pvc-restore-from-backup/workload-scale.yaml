@@ -3,8 +3,8 @@ title: Scale a Deployment or StatefulSet
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Its kind and name }
-  from: { type: int, description: "The replicas that it must have, and to which an undo goes back" }
-  to: { type: int, description: The replicas that it shall have }
+  from: { type: int, description: "The current number of replicas, which an undo restores" }
+  to: { type: int, description: The new number of replicas }
 steps:                                    # one for each kind, since permissions depend on it
   - id: deployment
     title: Scale the Deployment to ${params.to}

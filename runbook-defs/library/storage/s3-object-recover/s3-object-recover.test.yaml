@@ -14,15 +14,15 @@ cases:
     expect: { outcome: done, ran: [], message: 1 object was deleted in s3://orders/2026/ and 0 written. A lifecycle rule }
   - name: the objects come back
     answers: { lifecycle: { error: not-found } }
-    people: [ { at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true } ]
     expect: { outcome: done, ran: [restore], inputs: { restore: { prefix: 2026/, atMost: 1000 } } }
   - name: leaving out the prefix does not set the whole bucket back
     params: { prefix: "" }
     expect: { outcome: refused, ran: [], message: wholeBucket=true }
-  - name: archived versions hold the run, and an undo needs a person's order
+  - name: archived versions hold the run, and an undo needs a responder's order
     params: { prefix: "", wholeBucket: true }
     answers: { restore: { done: 3, failed: 1, failures: { a.csv: InvalidObjectState } } }
-    people:
+    responders:
       - { at: restore, by: hanako, approve: true }
       - { at: restore, by: taro, approve: true }
       - { at: assert-2, by: taro, choose: undo, reason: no help }
@@ -34,9 +34,9 @@ cases:
   - name: nothing has happened since
     answers: { listing: {} }
     expect: { outcome: no-action, ran: [] }
-  - name: versioning is suspended while people think
+  - name: versioning is suspended before approval
     answers: { bucket-versioned/versioning: [ { status: Enabled }, { status: Suspended } ] }
-    people: [ { at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true } ]
+    responders: [ { at: restore, by: hanako, approve: true }, { at: restore, by: taro, approve: true } ]
     expect: { outcome: no-action, ran: [] }
   - name: a finding names the bucket, and a time before it
     alert: { source: guardduty, name: "Impact:S3/AnomalousBehavior.Delete", account: "111122223333", labels: { bucket: orders },

@@ -1,27 +1,27 @@
 runbook: s3-object-recover
-title: Bring deleted or overwritten objects of S3 back
+title: Restore deleted or overwritten S3 objects
 category: storage
 owner: "@platform-sre"
 summary: >-
-  Counts what was deleted or written under a prefix since a point in time. If two people agree, it copies the versions
-  of that time on top, also over good writes since then. No version is deleted, and new objects stay. The bucket has
-  to be in the target's region. Stopping the culprit, lifecycle rules, archived versions and buckets without
-  versioning are left to a person.
+  Counts what was deleted or written under a prefix since a point in time. After two approvals, it restores the versions
+  from that time, which also overwrites good writes made since. No version is deleted, and new objects stay. The bucket
+  must be in the target's region. Stopping the cause, lifecycle rules, archived versions and buckets without versioning
+  need manual work.
 symptoms:
   - files in a bucket were deleted by mistake
   - S3 objects were overwritten
   - ransomware encrypted a bucket
 target: account
-max-duration: 24h                         # waits, holds and waiting for people do not count
+max-duration: 24h                         # waits, holds and waiting for responders do not count
 lock: bucket/${params.bucket}
 premise:                                  # checked again after approval; if false, the run ends
   - bucket-versioned: { bucket: "${params.bucket}" }
 parameters:
   bucket: { type: string, pattern: "[a-z0-9][-a-z0-9.]{1,61}[a-z0-9]", description: Its name }
-  prefix: { type: string, default: "", description: What the keys begin with }
+  prefix: { type: string, default: "", description: The key prefix }
   wholeBucket: { type: bool, default: false, description: Set the whole bucket back if there is no prefix }
-  time: { type: timestamp, description: When the objects were still good }
-  atMost: { type: int, default: 1000, min: 1, max: 50000, description: Refuse if more objects are concerned }
+  time: { type: timestamp, description: A time at which the objects were still intact }
+  atMost: { type: int, default: 1000, min: 1, max: 50000, description: Refuse if more objects are affected }
 triggers:
   - source: guardduty                     # GuardDuty sees it some minutes after it began
     when: >-
@@ -35,14 +35,14 @@ triggers:
 
 preflight:
   - assert: params.time < run.started
-    message: '"time" is ${params.time}, which is not in the past. Mind its time zone.'
+    message: '"time" is ${params.time}, which is not in the past. Check its time zone.'
   - { id: kept, run: bucket-history, with: { bucket: "${params.bucket}" } }
   - when: "!steps.kept.versioned"
     finish:
       outcome: handed-over
       message: >-
         Versioning of ${params.bucket} is off or suspended. If it is suspended, enable it and start again. Otherwise S3
-        has no earlier versions: look at AWS Backup and at replicas.
+        has no earlier versions: check AWS Backup and replicas.
   - id: listing
     title: What was deleted or written since then
     action: aws.call
@@ -60,27 +60,28 @@ decide:
       outcome: no-action
       message: >-
         Nothing in s3://${params.bucket}/${params.prefix} was deleted or written after ${params.time}. Try an earlier
-        time. Versions that were deleted by their id leave no trace here: look at AWS Backup and at replicas.
+        time. Versions that were deleted by their id leave no trace here: check AWS Backup and replicas.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Since ${params.time}, ${counted(steps.listing.deleted, "object was", "objects were")} deleted in s3://${params.bucket}/${params.prefix} and
-        ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000 versions alone" : ""}.
-        ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days."
-        : "No lifecycle rule deletes old versions."} It would bring the versions of that time back. Look at who did
-        it, and stop them first, such as with compromised-identity-contain.
+        Since ${params.time}, ${counted(steps.listing.deleted, "object was", "objects were")} deleted in
+        s3://${params.bucket}/${params.prefix} and ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000 versions
+        alone" : ""}. ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days." : "No
+        lifecycle rule deletes old versions."} It would bring the versions of that time back. Check who did it, and stop them first, such as
+        with compromised-identity-contain.
   - id: chosen
     assert: params.prefix != "" || params.wholeBucket
-    message: This would cover the good writes in all of ${params.bucket}. Give "prefix", or wholeBucket=true.
+    message: This would overwrite the good writes in all of ${params.bucket}. Specify "prefix", or wholeBucket=true.
 
 act:
-  - id: restore                           # an undo puts the overwritten versions on top again, on a person's order
-    title: Bring the versions of ${params.time} back
+  - id: restore                           # an undo puts the overwritten versions on top again, when a responder orders it
+    title: Restore the versions of ${params.time}
     gate: >-
-      Bring s3://${params.bucket}/${params.prefix} back to ${params.time}? Since then at least ${counted(steps.listing.deleted, "object was", "objects were")} deleted and ${steps.listing.written} written. Good writes are covered too, and stay as old versions.
-      Agree only if whatever did the damage has been stopped.
+      Restore s3://${params.bucket}/${params.prefix} to ${params.time}? Since then at least ${counted(steps.listing.deleted, "object was",
+      "objects were")} deleted and ${steps.listing.written} written. Good writes are overwritten too, and stay as old versions. Approve only
+      if whatever did the damage has been stopped.
     action: aws.s3.restore-versions
     with: { bucket: "${params.bucket}", prefix: "${params.prefix}", time: "${params.time}", atMost: "${params.atMost}",
             incident: "restore-${int(run.started)}" }
@@ -96,5 +97,5 @@ verify:
   - finish:
       outcome: done
       message: >-
-        ${counted(steps.restore.done, "object is as it was", "objects are as they were")} at ${params.time}. ${counted(steps.restore.newer, "newer one stays", "newer ones stay")}: look at
-        them, and clear caches such as CloudFront.
+        ${counted(steps.restore.done, "object is as it was", "objects are as they were")} at ${params.time}. ${counted(steps.restore.newer,
+        "newer one stays", "newer ones stay")}: check them, and clear caches such as CloudFront.

@@ -9,12 +9,12 @@ steps:
     keep: { modes: 'result.fileSystems[0].throughputMode + ", " + result.fileSystems[0].performanceMode' }
   - id: bursts
     assert: steps.system.modes == "bursting, generalPurpose"
-    message: ${params.id} has the modes ${steps.system.modes}; only a general-purpose one that bursts is switched. Look at its clients.
+    message: ${params.id} has the modes ${steps.system.modes}; only a general-purpose one that bursts is switched. Check its clients.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: ${params.id} depends on burst credits. It would switch to elastic throughput. Look at MeteredIOBytes for the cost.
+      message: ${params.id} depends on burst credits. It would switch to elastic throughput. Check MeteredIOBytes for the cost.
   - id: elastic
     title: Switch to elastic throughput
     gate: Switch ${params.id} to elastic throughput? Each GB that is read or written is billed from then on.

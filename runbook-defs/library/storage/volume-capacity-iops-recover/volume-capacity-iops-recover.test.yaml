@@ -28,7 +28,7 @@ cases:
     expect: { outcome: done, message: "(vol-01234567, 100Gi) is 97 % full", ran: [] }
 
   - name: the claim grows after a snapshot
-    people:
+    responders:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
     expect:
@@ -40,7 +40,7 @@ cases:
     answers:
       used: { error: invalid }
       resize: { error: denied }
-    people:
+    responders:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
       - { at: resize, by: taro, choose: undo, reason: it did not help }
@@ -49,7 +49,7 @@ cases:
   - name: a volume that is being modified is refused
     answers:
       volume-modifiable/modifications: { volumesModifications: [{ modificationState: optimizing, progress: 40 }] }
-    people:
+    responders:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
       - { at: grow, by: taro, choose: abort, reason: the guard holds the run }
@@ -60,10 +60,10 @@ cases:
       classes: { items: [{ metadata: { name: gp3 } }] }
     expect: { outcome: refused, message: "allowVolumeExpansion", ran: [] }
 
-  - name: somebody makes room while people think
+  - name: someone makes room before approval
     answers:
       volume-still-full/latest/used: [{ found: true, value: 97 }, { found: true, value: 40 }]
-    people:
+    responders:
       - { at: grow, by: hanako, approve: true }
       - { at: grow, by: taro, approve: true }
     expect: { outcome: no-action, message: "only 40 % full", ran: [] }
@@ -80,7 +80,7 @@ cases:
 
   - name: a slow volume gets more IOPS
     params: { need: speed }
-    people:
+    responders:
       - { at: speed/faster, by: hanako, approve: true }
     expect:
       outcome: done
@@ -111,7 +111,7 @@ cases:
     answers:
       volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
       switched: { fileSystems: [{ throughputMode: elastic, lifeCycleState: available }] }
-    people: [{ at: efs/elastic, by: hanako, approve: true }]
+    responders: [{ at: efs/elastic, by: hanako, approve: true }]
     expect: { outcome: done, message: each GB is billed, ran: [efs/elastic] }
 
   - name: EFS becomes elastic, and an undo lets it burst again
@@ -119,7 +119,7 @@ cases:
     answers:
       volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
       switched: { error: denied }
-    people:
+    responders:
       - { at: efs/elastic, by: hanako, approve: true }
       - { at: efs/switched, by: taro, choose: undo, reason: it did not help }
     expect:
@@ -129,7 +129,7 @@ cases:
 
   - name: the end says that the free space was not measured
     answers: { prometheus.query: { error: invalid } }
-    people: [{ at: grow, by: hanako, approve: true }, { at: grow, by: taro, approve: true }]
+    responders: [{ at: grow, by: hanako, approve: true }, { at: grow, by: taro, approve: true }]
     expect: { outcome: done, message: NOT checked }
 
   - name: a gp2 volume has to be converted
@@ -145,9 +145,9 @@ cases:
     answers: { claim: { namespace: shop, name: data, storageClass: gp3, capacityBytes: 13194139533312 } }
     expect: { outcome: refused, ran: [], message: "18432Gi is more" }
 
-  - name: a volume of another driver is left to a person
+  - name: a volume of another driver is handed over
     answers: { volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: nfs }] } }
-    expect: { outcome: refused, ran: [], message: "no volume of the EBS CSI driver" }
+    expect: { outcome: refused, ran: [], message: "not a volume of the EBS CSI driver" }
 
   - name: an alarm of EBS asks for speed
     alert: { source: cloudwatch, name: slow, account: "111122223333",

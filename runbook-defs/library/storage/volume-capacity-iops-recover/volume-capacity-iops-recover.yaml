@@ -3,11 +3,11 @@ title: Grow a volume that is full or too slow
 category: storage
 owner: "@platform-sre"
 summary: >-
-  Once people agree, takes a snapshot of a full EBS volume and grows its claim by half, while the pod runs. A volume
-  never shrinks again, and the snapshot stays. With need=speed it takes a snapshot too, and raises IOPS and throughput of
-  gp3, io1 or io2; EFS that lacks burst credits it makes elastic, without a snapshot. It deletes no data. Converting gp2
-  to gp3 when its burst credits are used up, finding what fills the volume, and disks that are no PersistentVolume are
-  left to a person.
+  After approval, takes a snapshot of a full EBS volume and grows its claim by 50 % while the pod runs. A volume cannot
+  shrink again, and the snapshot stays. With need=speed it also takes a snapshot, and raises the IOPS and throughput of
+  gp3, io1 or io2. It switches EFS that lacks burst credits to elastic throughput, without a snapshot. It deletes no
+  data. Converting gp2 to gp3 when its burst credits are used up, finding what fills the volume, and disks that are not
+  PersistentVolumes need manual work.
 symptoms: [no space left on device, persistent volume is filling up, out of inodes, disk is slow, burst credits are used up]
 target: cluster
 max-duration: 6h
@@ -18,10 +18,10 @@ parameters:
     type: string
     pattern: "[-a-z0-9]+/[-a-z0-9.]+|(vol|fs)-[0-9a-f]+"
     description: NAMESPACE/CLAIM, or the id of its EBS volume or EFS file system
-  need: { type: string, default: space, choices: [space, speed], description: What it lacks }
+  need: { type: string, default: space, choices: [space, speed], description: What the volume lacks }
   percent: { type: int, default: 150, min: 110, max: 300, description: The new value in percent of the present one }
-  full: { type: int, default: 80, min: 10, max: 99, description: From this percentage on it counts as full }
-triggers:                                 # "start: propose" diagnoses, and a person may then execute
+  full: { type: int, default: 80, min: 10, max: 99, description: The percentage at which it counts as full }
+triggers:                                 # "start: propose" diagnoses, and a responder may then execute
   - source: alertmanager
     when: alert.name in ["KubePersistentVolumeFillingUp", "KubePersistentVolumeInodesFillingUp"]
     target: ${alert.labels.cluster}
@@ -40,7 +40,7 @@ triggers:                                 # "start: propose" diagnoses, and a pe
     with: { volume: "${alert.labels.FileSystemId}", need: speed }
     start: propose
 
-steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" waits for a person
+steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - id: disk
     title: How full is it?
     run: volume-state
@@ -50,7 +50,7 @@ steps:                                    # a false assert undoes and ends the r
     message: ${params.volume} is on EFS, which grows by itself and has no size to raise. If it is slow, start with need=speed.
   - id: supported
     assert: steps.disk.id.startsWith("vol-") || steps.disk.id.startsWith("fs-")
-    message: ${params.volume} is no volume of the EBS CSI driver ("${steps.disk.id}"). Take a snapshot, enlarge the disk, and grow its file system on the host.
+    message: ${params.volume} is not a volume of the EBS CSI driver ("${steps.disk.id}"). Take a snapshot, enlarge the disk, and grow its file system on the host.
   - id: before
     action: kubernetes.get
     with: { kind: PersistentVolumeClaim, namespace: "${steps.disk.claim.namespace}", name: "${steps.disk.claim.name}" }
@@ -60,17 +60,17 @@ steps:                                    # a false assert undoes and ends the r
     choose:
       - when: steps.disk.id.startsWith("fs-")
         steps:
-          - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # asks first
+          - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # needs approval
           - id: madeElastic
-            finish: { outcome: done, message: "${steps.disk.id} has elastic throughput, and each GB is billed. Put that into its code." }
+            finish: { outcome: done, message: "${steps.disk.id} has elastic throughput, and each GB is billed. Make the same change in its source code." }
       - when: params.need == "speed"
         steps:
-          - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # asks first
+          - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # needs approval
           - id: spedUp
             finish:
               outcome: done
               message: >-
-                ${steps.disk.id} has its higher limits, and costs more. Look at whether it is fast enough now, and delete
+                ${steps.disk.id} has its higher limits, and costs more. Check whether it is fast enough now, and delete
                 the snapshot "Tasuki ${run.id}" when it is no longer needed.
     otherwise:
       - set:
@@ -78,14 +78,14 @@ steps:                                    # a false assert undoes and ends the r
           oldGi: steps.disk.claim.capacityBytes / 1073741824
           newGi: (steps.disk.claim.capacityBytes * params.percent / 1073741824 + 99) / 100
           used: >-
-            steps.disk.percent < 0 ? {"en": "perhaps full (Prometheus has no figure)", "ja": "不明（Prometheus に値なし）"}
+            steps.disk.percent < 0 ? {"en": "perhaps full (Prometheus has no data)", "ja": "不明（Prometheus に値なし）"}
             : {"en": string(steps.disk.percent) + " % full", "ja": string(steps.disk.percent) + " %"}
       - id: roomy
         when: steps.disk.percent >= 0 && steps.disk.percent < params.full
         finish: { outcome: no-action, message: "${params.volume} is only ${vars.used.en}." }
       - id: settled
         assert: vars.claim.requestedBytes <= vars.claim.capacityBytes
-        message: ${params.volume} is being resized already. If that is stuck, look at the claim's events and the CSI driver.
+        message: ${params.volume} is being resized already. If that is stuck, check the claim's events and the CSI driver.
       - id: classes
         action: kubernetes.list
         with: { apiVersion: storage.k8s.io/v1, kind: StorageClass }
@@ -101,8 +101,8 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: done
           message: >-
-            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used.en}, in bytes or inodes. It would take a
-            snapshot and grow it to ${vars.newGi}Gi. Look at what fills it and how fast: the next change may have to wait for hours.
+            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used.en}, in bytes or inodes. It would take a snapshot
+            and grow it to ${vars.newGi}Gi. Check what fills it and how fast: the next change may have to wait for hours.
       - id: grow
         title: Take a snapshot and grow the volume
         gate: ${params.volume} is ${vars.used.en}. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.
@@ -133,7 +133,7 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: done
           message: >-
-            ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: look at df. Put the size into its
+            ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: check df. Put the size into its
             manifest or volumeClaimTemplates, and delete the snapshot "Tasuki ${run.id}" when it is no longer needed.
       - id: grown
         finish:

@@ -1,5 +1,5 @@
 guard: volume-modifiable
-title: No other modification of the volume is under way
+title: No other modification of the volume is in progress
 parameters:
   id: { type: string, description: Id of the EBS volume }
 steps:

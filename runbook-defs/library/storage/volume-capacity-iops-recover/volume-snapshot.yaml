@@ -1,6 +1,8 @@
 block: volume-snapshot
 title: Take a snapshot of an EBS volume
-summary: Its moment is fixed at once, so its end is not waited for. It stays until somebody deletes it.
+summary: >-
+  The point in time is fixed at once, so the run does not wait for completion. The snapshot stays until someone deletes
+  it.
 parameters:
   id: { type: string, description: Id of the EBS volume }
 steps:

@@ -1,6 +1,6 @@
 block: volume-speed-up
 title: Raise the IOPS and throughput of an EBS volume
-summary: Asks first, and takes a snapshot. Refuses if the instance is the limit, or if the type has no IOPS to set.
+summary: Needs approval, and takes a snapshot. Refuses if the instance is the limit, or if the type has no IOPS to set.
 parameters:
   id: { type: string, description: Id of the EBS volume }
   percent: { type: int, description: The new value in percent of the present one }
@@ -36,7 +36,7 @@ steps:
       outcome: done
       message: >-
         ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and its instance reports no limit. It would take
-        a snapshot and raise them to ${vars.iops} and ${vars.throughput}. Look at what reads and writes so much, such as a backup.
+        a snapshot and raise them to ${vars.iops} and ${vars.throughput}. Check what reads and writes so much, such as a backup.
   - id: faster
     title: Take a snapshot and speed the volume up
     gate: >-
@@ -50,7 +50,7 @@ steps:
         title: Raise IOPS and throughput
         action: aws.ec2.grow-volume
         with: { volumeId: "${params.id}", iops: "${vars.iops}", throughput: "${vars.throughput}" }
-        undo: { none: EBS takes no other change for hours. Lower the values by hand later. }
+        undo: { none: EBS takes no other change for hours. Lower the values manually later. }
   - id: raised
     action: aws.call
     with: { service: ec2, operation: DescribeVolumes, params: { volumeIds: ["${params.id}"] } }

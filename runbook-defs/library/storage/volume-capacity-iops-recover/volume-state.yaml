@@ -10,8 +10,8 @@ steps:
   - id: bound
     assert: size(steps.volumes.found) > 0
     message: >-
-      ${params.volume} is no bound volume of ${target.name}. For a node's disk use node-retire. On another instance, take a snapshot,
-      modify the volume, and run growpart and resize2fs or xfs_growfs.
+      ${params.volume} is not a bound volume of ${target.name}. For a node's disk use node-retire. On another instance, take a
+      snapshot, modify the volume, and run growpart and resize2fs or xfs_growfs.
   - set: { place: 'steps.volumes.found[0].claim.split("/")' }
   - { id: claim, action: kubernetes.get, with: { kind: PersistentVolumeClaim, namespace: "${vars.place[0]}", name: "${vars.place[1]}" } }
   - set:

@@ -1,8 +1,8 @@
 guard: volume-still-full
-title: Nobody has made room on the volume
+title: The volume is still full
 parameters:
   volume: { type: string, description: "NAMESPACE/CLAIM, or the id of its EBS volume or EFS file system" }
-  full: { type: int, description: From this percentage on it counts as full }
+  full: { type: int, description: The percentage at which it counts as full }
 steps:
   - { id: latest, run: volume-state, with: { volume: "${params.volume}" } }
   - id: full

@@ -7,5 +7,5 @@ steps:
   - id: latest
     action: aws.call
     with: { service: eks, operation: DescribeAddon, params: { addonName: "${params.addon}", clusterName: "${target.eks}" } }
-    keep: { ill: 'result.addon.status != "ACTIVE" || !(params.version in ["", result.addon.addonVersion])' }
-  - { id: ill, assert: steps.latest.ill, message: "${params.addon} is ACTIVE again." }
+    keep: { unhealthy: 'result.addon.status != "ACTIVE" || !(params.version in ["", result.addon.addonVersion])' }
+  - { id: ill, assert: steps.latest.unhealthy, message: "${params.addon} is ACTIVE again." }

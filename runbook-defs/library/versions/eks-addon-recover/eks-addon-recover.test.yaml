@@ -17,25 +17,25 @@ cases:
     mode: diagnose
     expect: { outcome: done, ran: [], message: "before this one: v1.19.6" }
   - name: it is applied again, and settings are kept
-    people: [{ at: apply, by: hanako, approve: true }]
+    responders: [{ at: apply, by: hanako, approve: true }]
     expect: { outcome: done, ran: [apply], inputs: { apply: { params: { addonVersion: v1.20.1, resolveConflicts: PRESERVE } } } }
   - name: an undo brings the version back
     params: { addon: vpc-cni, version: v1.19.6 }
     answers: { active: { error: denied } }
-    people: [{ at: apply, by: hanako, approve: true }, { at: active, by: taro, choose: undo, reason: no help }]
+    responders: [{ at: apply, by: hanako, approve: true }, { at: active, by: taro, choose: undo, reason: no help }]
     expect: { undone: [apply], inputs: { apply/undo/back: { version: v1.20.1 } } }
   - name: vpc-cni skips no minor version
     params: { addon: vpc-cni, version: v1.18.0 }
     expect: { outcome: refused, ran: [], message: one minor version }
-  - name: missing rights are left to a person
+  - name: missing permissions are handed over
     answers: { it: { addon: { status: DEGRADED, addonVersion: v1.20.1, health: { issues: [{ code: AccessDenied }] } } } }
     expect: { outcome: handed-over, ran: [], message: AccessDenied }
-  - name: an update that is under way is left alone
+  - name: an update that is in progress is left alone
     answers: { it: { addon: { status: UPDATING, addonVersion: v1.20.1 } } }
     expect: { outcome: no-action, ran: [] }
-  - name: it recovers while people think
+  - name: it recovers before approval
     answers: { addon-ill/latest: [{ addon: { status: DEGRADED } }, { addon: { status: ACTIVE } }] }
-    people: [{ at: apply, by: hanako, approve: true }]
+    responders: [{ at: apply, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: ACTIVE again }
   - name: an event of EKS names the add-on
     alert: { source: eventbridge, name: EKS Addon Update Failed, resources: ["arn:aws:eks:eu-west-1:111122223333:addon/shop/coredns/1a"] }

@@ -1,11 +1,11 @@
 runbook: eks-addon-recover
-title: Repair an EKS add-on, or take its version back
+title: Repair an EKS add-on, or roll back its version
 category: versions
 owner: "@platform-sre"
 summary: >-
-  Reads the issues that EKS reports for an add-on. If people agree, has EKS apply it again, or apply the version that you
-  give. Settings that were changed in the cluster are kept, unless you give "overwrite"; an undo brings back the version,
-  but not those. Its IAM role, pods without room, a webhook that refuses it, and deleting and creating it are left to a person.
+  Reads the issues that EKS reports for an add-on. After approval, has EKS apply it again, or apply the version that you
+  specify. Settings that were changed in the cluster are kept unless you set "overwrite"; an undo restores the version, but not
+  those settings. Its IAM role, unschedulable pods, a webhook that rejects it, and deleting and recreating it need manual work.
 symptoms: [add-on is DEGRADED, add-on update failed, ConfigurationConflict, vpc-cni or kube-proxy broke after an update]
 target: cluster
 max-duration: 1h
@@ -14,7 +14,7 @@ premise:                                  # checked again after approval; if fal
   - addon-ill: { addon: "${params.addon}", version: "${params.version}" }
 parameters:
   addon: { type: string, pattern: "[A-Za-z0-9][-A-Za-z0-9_]*", max: 100, description: Such as coredns or vpc-cni }
-  version: { type: string, default: "", pattern: "(v[0-9]+[.][0-9]+[-+.A-Za-z0-9]*)?", description: Empty for the one it has }
+  version: { type: string, default: "", pattern: "(v[0-9]+[.][0-9]+[-+.A-Za-z0-9]*)?", description: The version to apply; empty for the current one }
   overwrite: { type: bool, default: false, description: Overwrite the settings that were changed in the cluster }
 triggers:
   - source: eventbridge                   # arn:aws:eks:REGION:ACCOUNT:addon/CLUSTER/ADDON/ID
@@ -26,7 +26,7 @@ triggers:
 preflight:
   - id: named
     assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - id: it
     action: aws.call
     with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: "${params.addon}" } }
@@ -55,8 +55,8 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        ${params.addon} ${steps.it.version} is ${steps.it.status}. To take it back, give "version"; the one before it:
-        ${listed(vars.older, "none is offered")}.
+        ${params.addon} ${steps.it.version} is ${steps.it.status}. To roll it back, specify "version"; the one before
+        it: ${listed(vars.older, "none is offered")}.
   - id: byHand
     when: >-
       vars.wanted == steps.it.version && steps.it.codes.exists(c, c in ["AccessDenied", "AddonPermissionFailure",
@@ -64,9 +64,9 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        Applying ${params.addon} again would not help. ${steps.it.issues.join(" ")} For too few replicas use
-        pod-pending-resolve or pod-crashloop-recover, for a refusal by a webhook admission-webhook-bypass; else look at its
-        IAM role. If it began with the change at ${steps.it.changed}, give "version"; the one before: ${listed(vars.older, "none")}.
+        Applying ${params.addon} again would not help. ${steps.it.issues.join(" ")} For too few replicas use pod-pending-resolve or
+        pod-crashloop-recover, for a refusal by a webhook admission-webhook-bypass; otherwise check its IAM role. If it began with
+        the change at ${steps.it.changed}, specify "version"; the one before: ${listed(vars.older, "none")}.
   - id: fits
     assert: vars.wanted in steps.offered.versions + [steps.it.version]
     message: EKS does not offer ${params.addon} ${vars.wanted} for Kubernetes ${steps.cluster.version}.
@@ -79,8 +79,8 @@ decide:
       outcome: done
       message: >-
         ${params.addon} ${steps.it.version} is ${steps.it.status}. Issues: ${listed(steps.it.issues, "none")}. It would apply
-        ${vars.wanted}. If a conflict stays, look at who needs those settings before you give "overwrite".
-        The version before this one: ${listed(vars.older, "none is offered")}.
+        ${vars.wanted}. If a conflict stays, check who needs those settings before you specify "overwrite". The version
+        before this one: ${listed(vars.older, "none is offered")}.
 
 protect:
   - id: before
@@ -94,7 +94,7 @@ act:
     title: Apply ${params.addon} ${vars.wanted}
     gate: >-
       Apply ${params.addon} ${vars.wanted}? It has ${steps.it.version}, and its pods may be replaced on all nodes. With
-      OVERWRITE, what was changed by hand in the cluster is lost for good.
+      OVERWRITE, what was changed manually in the cluster is lost permanently.
     action: aws.call
     with:
       service: eks
@@ -106,7 +106,7 @@ act:
         resolveConflicts: '${params.overwrite ? "OVERWRITE" : "PRESERVE"}'
     undo:
       - id: back
-        title: Give the add-on its version from before the run
+        title: Restore the previous version of the add-on
         when: vars.wanted != steps.it.version
         action: aws.eks.update-addon
         with: { cluster: "${target.eks}", addon: "${params.addon}", from: "${vars.wanted}", version: "${steps.it.version}" }
@@ -117,6 +117,6 @@ verify:
     title: The add-on is ACTIVE, and has no issue
     action: aws.call
     with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: "${params.addon}" } }
-    keep: { well: 'result.addon.status == "ACTIVE" && size(result.addon.health.issues) == 0' }
-    until: result.well
+    keep: { healthy: 'result.addon.status == "ACTIVE" && size(result.addon.health.issues) == 0' }
+    until: result.healthy
     within: 15m

@@ -9,4 +9,4 @@ steps:
     keep: { minor: 'int(result.cluster.version.split(".")[1])' }
   - id: ahead
     assert: steps.present.minor == int(params.version.split(".")[1]) + 1
-    message: The control plane of ${target.name} has 1.${steps.present.minor} by now.
+    message: The control plane of ${target.name} is now at 1.${steps.present.minor}.

@@ -1,5 +1,5 @@
 block: eks-rollback-state
-title: Read when a cluster was upgraded, and what EKS says of going back
+title: Read when a cluster was upgraded, and whether EKS can roll it back
 parameters:
   from: { type: string, description: The version that it has }
 steps:

@@ -15,30 +15,30 @@ given:
     groupNames: { nodegroups: [web] }
     group: { nodegroup: { version: "1.34" } }
     api: { ok: true }
-  people: [{ at: groups.0/nodesBack, by: hanako, approve: true }, { at: groups.0/nodesBack, by: taro, approve: true }]
+  responders: [{ at: groups.0/nodesBack, by: hanako, approve: true }, { at: groups.0/nodesBack, by: taro, approve: true }]
 cases:
   - name: diagnose says how long is left
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: for 144 more hours }
   - name: nodes go first, and the control plane last
-    more-people:
+    more-responders:
       - { at: addons, by: hanako, approve: true }
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
     expect: { outcome: done, ran: [groups.0/nodesBack, addons.0/addonBack, controlPlane] }
   - name: a newer node keeps the control plane as it is, and an abort undoes nothing
     answers: { addonNames: {}, kubelets: { items: [{ kubeletMinor: 34 }] } }
-    more-people: [{ at: nodesFirst, by: taro, choose: abort, reason: Karpenter first }]
+    more-responders: [{ at: nodesFirst, by: taro, choose: abort, reason: Karpenter first }]
     expect: { outcome: aborted, ran: [groups.0/nodesBack], undone: [] }
   - name: after seven days it leads to another cluster
     now: 2026-01-11T09:00:00Z
-    people: []
+    responders: []
     expect: { outcome: handed-over, ran: [], message: multi-cluster-traffic-failover }
-  - name: somebody takes it back while people think
+  - name: someone rolls it back before approval
     answers: { eks-rollback-due/present: [{ cluster: { version: "1.34" } }, { cluster: { version: "1.33" } }] }
-    expect: { outcome: no-action, ran: [], message: has 1.33 by now }
+    expect: { outcome: no-action, ran: [], message: is now at 1.33 }
   - name: no group is replaced while many nodes are down
     answers: { nodes-mostly-ready/nodes: { items: [{}, {}] } }
-    more-people: [{ at: groups.0/nodesBack, by: taro, choose: abort, reason: too few nodes }]
+    more-responders: [{ at: groups.0/nodesBack, by: taro, choose: abort, reason: too few nodes }]
     expect: { outcome: aborted, ran: [] }

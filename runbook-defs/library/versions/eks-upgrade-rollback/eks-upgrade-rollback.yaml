@@ -1,13 +1,13 @@
 runbook: eks-upgrade-rollback
-title: Take an upgrade of EKS back
+title: Roll back an EKS upgrade
 category: versions
 owner: "@platform-sre"
 summary: >-
-  Within seven days of an upgrade, takes back the managed node groups one by one, then the add-ons that do not fit the old
-  version, and last the control plane. It asks before each part, forces nothing, and undoes nothing; start it again to go on.
-  Objects that use fields of the new version, nodes of Karpenter, Fargate or your own images, and the upgrade policy EXTENDED
-  for a version in extended support are left to a person. If only the update of a node group failed, remove its cause and start
-  eks-upgrade again; for one add-on use eks-addon-recover.
+  Within seven days of an upgrade, rolls back the managed node groups one by one, then the add-ons that are incompatible with
+  the old version, and finally the control plane. It asks for approval before each part, forces nothing and undoes nothing;
+  start it again to continue. Objects that use fields of the new version, nodes on Karpenter, Fargate or your own images, and
+  the upgrade policy EXTENDED for a version in extended support need manual work. If only a node group update failed, fix the
+  cause and start eks-upgrade again. For one add-on, use eks-addon-recover.
 symptoms:
   - workloads fail since the Kubernetes upgrade
   - EKS upgrade failed
@@ -24,7 +24,7 @@ parameters:
 preflight:
   - id: named
     assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - id: cluster
     action: aws.call
     with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
@@ -39,8 +39,8 @@ preflight:
     finish:
       outcome: handed-over
       message: >-
-        ${target.name} was not upgraded to ${steps.cluster.version} within the last seven days, so EKS does not take it back. Build
-        a cluster of ${params.version}, and move the traffic with multi-cluster-traffic-failover.
+        ${target.name} was not upgraded to ${steps.cluster.version} within the last seven days, so EKS cannot roll it back. Build a
+        cluster of ${params.version}, and move the traffic with multi-cluster-traffic-failover.
   - { id: audit, run: eks-upgrade-audit, with: { version: "${params.version}", subnets: "${steps.cluster.subnets}" } }
 
 decide:
@@ -52,16 +52,16 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${target.name} can go back to ${params.version} for ${counted(168 - steps.it.hours, "more hour")}. It would take back the node groups
-        (${listed(steps.audit.groups, "none")}), the add-ons (${listed(vars.addons, "none")}) and the control plane. Look at the
-        obstacles (${listed(vars.obstacles, "none")}), at the checks of EKS that fail (${listed(steps.it.errors, "none")}), and at the
-        groups that you must take back yourself (${listed(steps.audit.groupsByHand, "none")}).
+        ${target.name} can go back to ${params.version} for ${counted(168 - steps.it.hours, "more hour")}. It would roll back the node
+        groups (${listed(steps.audit.groups, "none")}), the add-ons (${listed(vars.addons, "none")}) and the control plane. Check the
+        obstacles (${listed(vars.obstacles, "none")}), the checks of EKS that fail (${listed(steps.it.errors, "none")}), and the groups that
+        you must roll back yourself (${listed(steps.audit.groupsByHand, "none")}).
   - id: clear
     assert: size(vars.obstacles) == 0
     message: "Remove these obstacles first: ${vars.obstacles.join(', ')}."
 
 act:
-  - guards: [nodes-mostly-ready]          # read anew before each update
+  - guards: [nodes-mostly-ready]          # read again before each update
     steps:
       - id: groups
         foreach: { in: steps.audit.groups, as: group }
@@ -74,11 +74,11 @@ act:
             undo: { none: Use eks-upgrade to go forward again. }
       - id: addons
         when: size(vars.addons) > 0
-        gate: Take the add-ons back to ${vars.addons.join(", ")}?
+        gate: Roll the add-ons back to ${vars.addons.join(", ")}?
         foreach: { in: steps.audit.addons, as: addon }
         steps:
           - id: addonBack
-            title: Take ${addon.name} back
+            title: Roll back ${addon.name}
             action: aws.eks.update-addon
             with: { cluster: "${target.eks}", addon: "${addon.name}", version: "${addon.to}", from: "${addon.from}" }
             undo: { none: Use eks-upgrade to go forward again. }
@@ -92,9 +92,9 @@ act:
         message: ${counted(steps.kubelets.newer, "node is", "nodes are")} newer than ${params.version}. Replace them, then retry.
         on-failure: hold
       - id: controlPlane
-        title: Take the control plane back
+        title: Roll back the control plane
         gate: >-
-          Take ${target.name} back to ${params.version}? Its objects stay as they are. Checks of EKS that failed at the start:
+          Roll ${target.name} back to ${params.version}? Its objects stay as they are. Checks of EKS that failed at the start:
           ${listed(steps.it.errors, "none")}.
         action: aws.eks.update-cluster
         with: { cluster: "${target.eks}", version: "${params.version}", within: 12h }

@@ -4,7 +4,7 @@ summary: >-
   阻害要因を確認し、取得済みのバックアップを指定しない場合は Velero で取得してから、コントロールプレーン、更新が必要なアドオン、マネージドノードグループの順に更新します。
   各段階で承認を求め、強制ドレインと切り戻しは行いません。
   同じバージョンで再実行すると続きから進みます。
-  Karpenter・Fargate・独自 AMI のノードは人が入れ替えます。切り戻しは eks-upgrade-rollback を参照してください。
+  Karpenter・Fargate・独自 AMI のノードは手動で入れ替えます。切り戻しは eks-upgrade-rollback を参照してください。
   正常性を確認するのは Deployment だけで、StatefulSet と DaemonSet は確認しません。
 symptoms.1: Kubernetes のサポート終了が近い
 symptoms.2: ノードがコントロールプレーンより古い

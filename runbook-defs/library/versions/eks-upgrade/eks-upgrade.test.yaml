@@ -26,7 +26,7 @@ cases:
     expect: { outcome: done, ran: [], asked: [], message: "(kube-proxy v1.34.0) and the node groups (workers)" }
   - name: control plane, add-ons and nodes are updated in this order
     answers: { left: { items: [ { kubeletMinor: 33 }, { kubeletMinor: 34 } ] } }
-    people:
+    responders:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: addons, by: hanako, approve: true }
@@ -38,7 +38,7 @@ cases:
       cluster: { cluster: { version: "1.34", status: ACTIVE } }
       addonNames: {}
       before: { items: [ { namespace: shop, name: api, uid: u1, replicas: 3 } ] }
-    people:
+    responders:
       - { at: groups.0/replace, by: hanako, approve: true }
       - { at: groups.0/replace, by: taro, approve: true }
     expect: { outcome: done, ran: [groups.0/replace], message: "down before this run (shop/api)" }
@@ -60,21 +60,21 @@ cases:
         PodDisruptionBudget shop/db allows no eviction, coredns v1.12.9
   - name: nodes that are down stop it
     answers: { nodes-mostly-ready/nodes: { items: [ {}, {}, { ready: true } ] }, addonNames: {}, groupNames: {} }
-    people:
+    responders:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: controlPlane, by: taro, choose: abort, after: 1m, reason: nodes first }
     expect: { outcome: aborted, ran: [] }
   - name: a critical alert stops it
     answers: { no-production-fire/critical: { alerts: [ { name: CheckoutDown } ] }, addonNames: {}, groupNames: {} }
-    people:
+    responders:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: controlPlane, by: taro, choose: abort, after: 1m, reason: the incident first }
     expect: { outcome: aborted, ran: [] }
   - name: an incident in the middle stops it, and nothing is downgraded
     answers: { no-production-fire: [ { holds: true }, { holds: false } ] }
-    people:
+    responders:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: addons, by: hanako, approve: true }
@@ -83,18 +83,18 @@ cases:
   - name: a deployment that breaks keeps the nodes as they are
     params: { soak: 2m }
     answers: { soak: { items: [ { name: api, uid: u1, replicas: 3, readyReplicas: 1 } ] }, addonNames: {} }
-    people:
+    responders:
       - { at: controlPlane, by: hanako, approve: true }
       - { at: controlPlane, by: taro, approve: true }
       - { at: soak, by: taro, choose: abort, after: 1m, reason: api is down }
     expect: { outcome: aborted, ran: [controlPlane] }
-  - name: somebody else upgrades while people think
+  - name: someone else upgrades before approval
     answers:
       eks-behind/cluster: [ { cluster: { version: "1.33" } }, { cluster: { version: "1.34" } } ]
       eks-behind/nodes: { items: [ { kubeletMinor: 34 } ] }
       addonNames: {}
       groupNames: {}
-    people: [ { at: controlPlane, by: hanako, approve: true }, { at: controlPlane, by: taro, approve: true } ]
+    responders: [ { at: controlPlane, by: hanako, approve: true }, { at: controlPlane, by: taro, approve: true } ]
     expect: { outcome: no-action, message: have 1.34 already, ran: [] }
   - name: a misspelled node group is not passed over
     params: { nodegroups: [wrokers] }
@@ -102,10 +102,10 @@ cases:
   - name: nothing is upgraded without a backup
     params: { backup: "" }
     expect: { outcome: refused, ran: [], message: "that you made" }
-  - name: a backup that is incomplete holds the upgrade until it is taken anew
+  - name: a backup that is incomplete holds the upgrade until it is taken again
     params: { backup: "", velero: velero }
     answers: { taken: [ { status: { phase: PartiallyFailed } }, { status: { phase: Completed } } ], addonNames: {}, groupNames: {} }
-    people:
+    responders:
       - { at: fresh/take, by: hanako, approve: true }
       - { at: fresh/take, by: taro, approve: true }
       - { at: fresh/taken, by: jiro, choose: retry }

@@ -3,30 +3,30 @@ title: Upgrade an EKS cluster by one minor version
 category: versions
 owner: "@platform-sre"
 summary: >-
-  Looks for obstacles, has Velero take a backup unless you name your own, then updates the control plane, the add-ons that need
-  it, and the managed node groups one by one. It asks before each part, never forces a drain, and undoes nothing. Start it again with
-  the same version to go on. A person replaces nodes of Karpenter, Fargate or your own images; for the way back see eks-upgrade-rollback.
-  It checks the health of Deployments, but not of StatefulSets and DaemonSets.
+  Checks for obstacles, has Velero take a backup unless you specify your own, and then updates the control plane, the add-ons that need
+  it, and the managed node groups one by one. It asks for approval before each part, never forces a drain, and undoes nothing. Start it
+  again with the same version to continue. You must replace nodes on Karpenter, Fargate or your own images yourself. To roll back, see
+  eks-upgrade-rollback. It checks the health of Deployments, but not of StatefulSets and DaemonSets.
 symptoms: [Kubernetes version is near its end of support, nodes are older than the control plane, upgrade is due]
 target: cluster
-max-duration: 24h                         # waits, holds and waiting for people do not count
+max-duration: 24h                         # waits, holds and waiting for responders do not count
 lock: [ control-plane, { everywhere: eks-upgrade } ]    # one cluster at a time
 premise:                                  # checked again after approval; if false, the run ends
   - eks-behind: { version: "${params.version.orValue('')}" }
 parameters:
   version: { type: string, optional: true, pattern: "1[.][0-9]{2}",
-             description: "The version to upgrade to. Without it, a diagnosis looks at the next minor version" }
-  backup: { type: string, default: "", max: 200, description: Names the backup that you made; approvers see it }
-  velero: { type: name, optional: true, description: Or the namespace of Velero to have it take one }
-  nodegroups: { type: list, of: string, optional: true, description: Only these and in this order; else all }
-  soak: { type: duration, default: 1h, min: 5s, max: 4h, description: How long workloads must be well before the nodes }
+             description: "The version to upgrade to. Without it, a diagnosis checks the next minor version" }
+  backup: { type: string, default: "", max: 200, description: The name of the backup that you made; approvers see it }
+  velero: { type: name, optional: true, description: "Or the namespace of Velero, to have it take a backup" }
+  nodegroups: { type: list, of: string, optional: true, description: "Only these, in this order; by default all" }
+  soak: { type: duration, default: 1h, min: 5s, max: 4h, description: How long workloads must be healthy before the nodes are updated }
 triggers:                                 # they only diagnose
   - { source: alertmanager, when: alert.labels.alertname == "KubeVersionMismatch", target: "${alert.labels.cluster}" }
   - { source: health, when: alert.name == "AWS_EKS_PLANNED_LIFECYCLE_EVENT", target: "${alert.labels.entity}" }
 
 preflight:
   - assert: target.eks != ""
-    message: Give ${target.name} its eks-name in tasuki.yml.
+    message: Set the eks-name of ${target.name} in tasuki.yml.
   - id: cluster
     action: aws.call
     with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
@@ -64,20 +64,20 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${target.name} has ${steps.cluster.version}. Obstacles to ${vars.version}: ${listed(vars.reported + steps.audit.obstaclesInWords.en, "none")}. Without any it
-        would update the control plane, the add-ons (${listed(vars.addons, "none needs it")}) and the node groups (${listed(vars.groups, "none needs it")}).
-        Warnings of EKS: ${listed(steps.audit.warnings, "none")}. Groups that EKS has no image for:
-        ${listed(steps.audit.groupsByHand, "none")}. Look at the controllers that you installed yourself.
-        Deployments that are down: ${listed(vars.down, "none")}.
+        ${target.name} has ${steps.cluster.version}. Obstacles to ${vars.version}: ${listed(vars.reported + steps.audit.obstaclesInWords.en,
+        "none")}. Without any it would update the control plane, the add-ons (${listed(vars.addons, "none needs it")}) and the node groups
+        (${listed(vars.groups, "none needs it")}). Warnings of EKS: ${listed(steps.audit.warnings, "none")}. Groups that EKS has no image
+        for: ${listed(steps.audit.groupsByHand, "none")}. Check the controllers that you installed yourself. Deployments that are down:
+        ${listed(vars.down, "none")}.
   - assert: params.version.hasValue() && (params.backup != "" || params.velero.hasValue())    # so that a second start is no second upgrade
-    message: To upgrade, give "version", and name the "backup" that you made or the namespace of "velero".
+    message: To upgrade, specify "version", and name the "backup" that you made or the namespace of "velero".
   - assert: size(vars.reported + steps.audit.obstacles) == 0
     message: 'Remove these obstacles first: ${(vars.reported + steps.audit.obstaclesInWords.en).join(", ")}.'
 
 act:
-  - guards: [nodes-mostly-ready, no-production-fire]    # read anew before each update
+  - guards: [nodes-mostly-ready, no-production-fire]    # read again before each update
     steps:
-      - { id: fresh, when: "params.velero.hasValue() && steps.cluster.version != vars.version", run: velero-backup,    # asks first
+      - { id: fresh, when: "params.velero.hasValue() && steps.cluster.version != vars.version", run: velero-backup,    # needs approval
           with: { namespace: "${params.velero.value()}" } }
       - id: controlPlane
         title: Update the control plane to ${vars.version}
@@ -88,7 +88,7 @@ act:
           Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
         action: aws.eks.update-cluster
         with: { cluster: "${target.eks}", version: "${vars.version}" }
-        undo: { none: "Only a person can roll back: within seven days, nodes first, and if the checks of EKS pass." }
+        undo: { none: "A rollback is a separate run: within seven days, nodes first, and if the checks of EKS pass." }
       - id: addons
         title: Update the add-ons
         when: size(steps.audit.addons) > 0
@@ -103,7 +103,7 @@ act:
             with: { cluster: "${target.eks}", addon: "${addon.name}", from: "${addon.from}", version: "${addon.to}" }
             undo: { none: The old version does not fit the new control plane. }
       - id: soak                          # while the nodes are old, a rollback is still simple
-        title: No further deployment loses more than half of its pods
+        title: No additional Deployment loses more than half of its pods
         action: kubernetes.list
         with: { kind: Deployment, limit: 5000 }
         keep:

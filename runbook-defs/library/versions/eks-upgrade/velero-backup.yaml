@@ -1,12 +1,12 @@
 block: velero-backup
-title: Ask, have Velero back the whole cluster up, and wait for it
+title: Back up the whole cluster with Velero after approval, and wait for it
 summary: The backup goes to Velero's default location, has snapshots of volumes where Velero can take them, and expires after 14 days.
 parameters:
   namespace: { type: name, description: Where Velero runs }
 steps:
   - set: { name: '"tasuki-" + string(int(run.started))' }
   - id: take
-    title: Order the backup
+    title: Request the backup
     gate: Have Velero back up all of ${target.name} as ${vars.name}? It runs the backup hooks of the pods, and is kept for 14 days.
     action: kubernetes.apply
     with: { apiVersion: velero.io/v1, kind: Backup, namespace: "${params.namespace}", name: "${vars.name}",
@@ -20,7 +20,7 @@ steps:
     until: result.phase == "Completed"
     give-up:
       when: result.phase in ["Failed", "PartiallyFailed", "FailedValidation"]
-      message: The backup is ${result.phase}. Read "velero backup logs ${vars.name}", mend the cause, delete that backup with velero, and retry.
+      message: The backup is ${result.phase}. Read "velero backup logs ${vars.name}", fix the cause, delete that backup with velero, and retry.
     retry-from: take
     within: 4h
 outputs:

@@ -1,6 +1,6 @@
 texts: ja
 title: 別クラスターへのトラフィックの切り替え
-summary: トラフィックを「受ける側」のクラスターで開始します。移行元には一切アクセスしません。承認後に Deployment を拡張し、Route 53 のレコードの重みを 10・50・100 % の順に移し、指定したアラームが発報したら停止します。トラフィックを戻すのは人が指示したときだけです。データベースは先に切り替えてください（db-failover）。Route 53 の変更は us-east-1 の稼働が前提です。使えない場合や Global Accelerator は、Application Recovery Controller やトラフィックダイヤルで手動で切り替えます。
+summary: トラフィックを「受ける側」のクラスターで開始します。移行元には一切アクセスしません。承認後に Deployment を拡張し、Route 53 のレコードの重みを 10・50・100 % の順に移し、指定したアラームが発報したら停止します。トラフィックを戻すのは担当者が指示したときだけです。データベースは先に切り替えてください（db-failover）。Route 53 の変更は us-east-1 の稼働が前提です。使えない場合や Global Accelerator は、Application Recovery Controller やトラフィックダイヤルで手動で切り替えます。
 symptoms.1: 待機系クラスターにフェイルオーバーしたい
 symptoms.2: リージョン障害
 symptoms.3: クラスターから退避したい

@@ -10,33 +10,33 @@ given:
         - { name: www.example.com., type: A, setIdentifier: tokyo, weight: 7 }
     here: { replicas: 2, availableReplicas: 2 }
     kubernetes.get: { replicas: 6, availableReplicas: 6 }
-  people:
+  responders:
     - { at: grow, by: hanako, approve: true }
     - { at: shift, by: hanako, approve: true }
     - { at: shift, by: taro, approve: true }
 cases:
   - name: diagnose shows weights and pods
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [], message: "weight 200, and osaka 100. prod-b has 2 of the 6" }
   - name: pods come before traffic
     expect: { outcome: done, ran: [grow, shift], inputs: { shift: { to: { tokyo: 0, osaka: 255 } } } }
-  - name: traffic goes back only when a person orders it
+  - name: traffic goes back only when a responder orders it
     answers: { bears: { error: denied } }
-    more-people: [{ at: bears, by: taro, choose: undo, reason: errors }, { at: shift/undo, by: taro, choose: retry }]
+    more-responders: [{ at: bears, by: taro, choose: undo, reason: errors }, { at: shift/undo, by: taro, choose: retry }]
     expect: { undone: [shift] }
-  - name: pods that went while people thought keep the traffic away
+  - name: pods that went before approval keep the traffic away
     answers: { traffic-has-room/heir: { availableReplicas: 2 } }
-    more-people: [{ at: shift, by: taro, choose: abort, reason: scaled down }]
+    more-responders: [{ at: shift, by: taro, choose: abort, reason: scaled down }]
     expect: { outcome: aborted, ran: [grow] }
   - name: traffic that has moved needs nothing
     answers:
       records:
         resourceRecordSets: [{ name: api.example.com., type: A, setIdentifier: osaka }, { name: api.example.com., type: A, setIdentifier: tokyo }]
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
-  - name: somebody moves it while people think
+  - name: someone moves it before approval
     answers:
       traffic-still-there/latest/records: [{ resourceRecordSets: [{ name: api.example.com., type: A, setIdentifier: tokyo, weight: 1 }] }, {}]
-    people: [{ at: grow, by: hanako, approve: true }]
+    responders: [{ at: grow, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: no traffic any more }

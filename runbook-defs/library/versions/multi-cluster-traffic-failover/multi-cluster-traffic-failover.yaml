@@ -3,10 +3,11 @@ title: Move traffic to another cluster
 category: versions
 owner: "@platform-sre"
 summary: >-
-  Start it on the cluster that is to TAKE the traffic; it never calls the other. If people agree, it scales the Deployment there,
-  then moves the weight of a Route 53 record in steps of 10, 50 and 100 %, and stops when one of your alarms fires. Traffic
-  goes back only when a person orders it. Move the database first (db-failover). Route 53 takes changes only while us-east-1
-  works; if it does not, and for Global Accelerator, switch by hand with Application Recovery Controller or its traffic dial.
+  Start it on the cluster that will RECEIVE the traffic; it never contacts the other cluster. After approval, it scales up the
+  Deployment there, and then moves the weight of a Route 53 record in steps of 10, 50 and 100 %. It stops if one of your alarms
+  fires. Traffic moves back only when a responder orders it. Move the database first (db-failover). Route 53 accepts changes only
+  while us-east-1 works. If it does not, and for Global Accelerator, switch manually with Application Recovery Controller or the
+  traffic dial.
 symptoms: [fail over to the standby cluster, a region is down, evacuate a cluster, blue/green switch of clusters]
 target: cluster
 max-duration: 24h
@@ -16,12 +17,12 @@ premise:                                  # checked again after approval; if fal
 parameters:
   zone: { type: string, pattern: "[A-Z0-9]{1,32}", description: Id of the hosted zone; in the account of this cluster }
   name: { type: name, description: The DNS name of the weighted records }
-  type: { type: string, default: A, choices: [A, AAAA, CNAME], description: Their type; start it once for each }
+  type: { type: string, default: A, choices: [A, AAAA, CNAME], description: The record type; start one run for each type }
   from: { type: string, max: 128, description: Set identifier of the record that loses its traffic }
   to: { type: string, max: 128, description: Set identifier of this cluster's record }
   namespace: { type: name, description: Namespace of the Deployment that serves it here }
   deployment: { type: name, description: That Deployment }
-  pods: { type: int, min: 1, max: 1000, description: The pods that all the traffic needs; with a fifth to spare }
+  pods: { type: int, min: 1, max: 1000, description: "The number of pods needed for all the traffic, plus 20 %" }
   alarms: { type: list, of: string, default: [], max: 20, description: CloudWatch alarms about this cluster that stop it }
   hold: { type: duration, default: 5m, min: 0s, max: 1h, description: How long each step is watched }
 
@@ -48,8 +49,9 @@ decide:
       outcome: done
       message: >-
         ${params.from} has the weight ${steps.dns.from}, and ${params.to} ${steps.dns.to}. ${target.name} has ${steps.here.available} of the
-        ${counted(params.pods, "pod")} needed. It would scale up and move the weight; clients follow within ${counted(steps.dns.ttl, "second")} of each step.
-        Look at whether the database can be written from here, and whether this is the right release: ${steps.here.images.join(", ")}.
+        ${counted(params.pods, "pod")} needed. It would scale up and move the weight; clients follow within ${counted(steps.dns.ttl,
+        "second")} of each step. Check whether the database can be written from here, and whether this is the right release:
+        ${steps.here.images.join(", ")}.
 
 act:
   - id: grow
@@ -59,7 +61,7 @@ act:
     action: kubernetes.scale
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}",
             from: "${steps.here.replicas}", replicas: "${params.pods}" }
-    undo: { none: Clients that have the new address cached still come here. Scale down later. }
+    undo: { none: Clients that have the new address cached still connect here. Scale down later. }
   - id: grown
     title: The pods are available
     action: kubernetes.get
@@ -70,8 +72,9 @@ act:
   - id: shift
     title: Move the weight in steps
     gate: >-
-      Send the traffic of ${params.name} from ${params.from} to ${params.to} (${steps.dns.address})? Agree only if that address
-      is of ${target.name}, and the database can be written from there. Alarms that stop it: ${listed(params.alarms, "none, so watch it yourself")}.
+      Send the traffic of ${params.name} from ${params.from} to ${params.to} (${steps.dns.address})? Approve only if that address is of
+      ${target.name}, and the database can be written from there. Alarms that stop it: ${listed(params.alarms, "none, so watch it
+      yourself")}.
     guards:
       - traffic-has-room: { namespace: "${params.namespace}", deployment: "${params.deployment}", pods: "${params.pods}" }
     action: aws.route53.shift
@@ -86,7 +89,7 @@ act:
 
 verify:
   - id: bears
-    title: The pods bear the traffic
+    title: The pods handle the traffic
     action: kubernetes.get
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
     until: result.availableReplicas > 0 && result.availableReplicas >= result.replicas
@@ -95,5 +98,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${params.from} has no weight. Open connections stay there: stop its writers by hand. To go back, start this on the other
-        cluster, with "from" and "to" exchanged.
+        ${params.from} has no weight. Open connections stay there: stop its writers manually. To go back, start this on the
+        other cluster, with "from" and "to" exchanged.

@@ -81,12 +81,12 @@ final class RunbookPage {
                             premise.contains(guard.id()) ? "premise" : "guard",
                             shown(new Template(guard.title())))))
         + table(
-            "When it refuses, or waits for a person",
+            "When it refuses or is held",
             "what it says",
             steps.stream()
                 .filter(step -> step.kind() == Kind.ASSERT)
                 .map(step -> List.of(step.words().get(1))))
-        + table("What it asks", "kind | question", steps.stream().flatMap(RunbookPage::question))
+        + table("What it asks", "kind | text", steps.stream().flatMap(RunbookPage::question))
         + table("What it changes", "change | action | risk | undo", changed(steps).stream())
         + table("What it needs", "of | rights", rights(runbook))
         + "\n## Its way\n\n```mermaid\n"

@@ -58,7 +58,7 @@ final class RunbookPagesTest {
                 "alert, metric or event | source | runbook",
                 all.stream().flatMap(RunbookPagesTest::alerts).sorted(byFirst))
             + RunbookPage.table(
-                "By the name of the trouble",
+                "By the name of the problem",
                 "name | runbook",
                 Files.readAllLines(Path.of("src/test/resources/trouble-names.txt")).stream()
                     .map(RunbookPagesTest::served)));

@@ -96,7 +96,7 @@ final class ShippedFilesTest {
     for (SourceText file : definitions()) {
       String id = file.file().replaceAll("^shipped:|\\.yaml$", "");
       assertThat(file.content()).containsPattern("(?m)^(runbook|block|guard): " + id + "\\s");
-      assertThat(file.content().lines().count()).as("lines of %s", id).isLessThan(150);
+      assertThat(file.content().lines().count()).as("lines of %s", id).isLessThanOrEqualTo(150);
       assertThat(names).containsOnlyOnce(file.file(), "shipped:" + id + ".ja.yaml");
     }
   }

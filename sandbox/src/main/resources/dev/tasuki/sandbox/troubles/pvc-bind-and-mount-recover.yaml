@@ -39,6 +39,6 @@ controllers:                              # the CSI driver, once it has been res
             csi: { driver: ebs.csi.aws.com, volumeHandle: vol-0123456789abcdef0 }
             claimRef: { namespace: unbound-$ROUND, name: data, uid: "${vars.it.metadata.uid}" }
 alert: { name: KubernetesPersistentvolumeclaimPending, labels: { namespace: unbound-$ROUND, persistentvolumeclaim: data } }
-finding: [ebs-csi-controller has said nothing]
+finding: [ebs-csi-controller has reported nothing]
 recovered: [vars.claim.status.phase == "Bound"]
 afterwards: [{ delete: /apis/apps/v1/namespaces/kube-system/deployments/ebs-csi-controller }]

@@ -29,7 +29,7 @@ alert:
   account: "123456789012"
   labels: { source: aws.autoscaling }
   detail: { AutoScalingGroupName: workers-$ROUND, StatusMessage: Could not launch Spot Instances. }
-finding: [lacks 1 of 1, in place of 20 %]
+finding: [lacks 1 of 1, instead of 20 %]
 params: { keepFor: 5s }
 kill-at: autoscaling:UpdateAutoScalingGroup
 repeats: ["autoscaling:UpdateAutoScalingGroup"]
