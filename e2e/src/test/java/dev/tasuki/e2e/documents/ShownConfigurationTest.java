@@ -130,7 +130,7 @@ final class ShownConfigurationTest {
       case "sh", "console" -> block.text().contains("<<");
       case "json" -> !OWN_JSON.matcher(block.text()).lookingAt();
       case "yaml" ->
-          !block.page().equals("docs/write/aws-stand-in.md")
+          !block.page().equals("docs/write/fake-aws.md")
               && !OWN_FILE.matcher(block.text()).lookingAt()
               && !isTasukiYml(block);
       default -> !NO_CONFIGURATION.contains(block.language());

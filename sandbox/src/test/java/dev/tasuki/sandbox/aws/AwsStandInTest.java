@@ -42,7 +42,7 @@ class AwsStandInTest {
   static String documented(int number) throws IOException {
     String page =
         Files.readString(
-            Path.of(System.getProperty("tasuki.home", ".."), "docs/write/aws-stand-in.md"));
+            Path.of(System.getProperty("tasuki.home", ".."), "docs/write/fake-aws.md"));
     return Pattern.compile("(?s)```yaml\n(.*?)```")
         .matcher(page)
         .results()
