@@ -158,7 +158,7 @@ public final class GatePolicies {
     if (people < approvals.size()) {
       throw nobody(
           request,
-          "%d approvals by different people are needed and the groups have %d; add members in tasuki.yml"
+          "%d approvals by different approvers are needed and the groups have %d; add members in tasuki.yml"
               .formatted(approvals.size(), people));
     }
   }

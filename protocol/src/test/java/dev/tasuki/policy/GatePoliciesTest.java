@@ -123,7 +123,8 @@ class GatePoliciesTest {
     assertThatThrownBy(() -> policies.of(request(Risk.DANGEROUS, "production", "")))
         .hasMessageContaining("\"prod-a\" has no owner");
     assertThatThrownBy(() -> policies.of(request(Risk.DANGEROUS, "production", "@dba")))
-        .hasMessageContaining("2 approvals by different people are needed and the groups have 1");
+        .hasMessageContaining(
+            "2 approvals by different approvers are needed and the groups have 1");
     assertThatThrownBy(() -> policies.of(request(Risk.DISRUPTIVE, "staging", "", "@ops")))
         .hasMessageContaining("\"@ops\" is not in tasuki.yml");
   }

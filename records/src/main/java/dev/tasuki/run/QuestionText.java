@@ -47,7 +47,8 @@ final class QuestionText {
         .differenceTexts()
         .forEach(line -> lines.add(INDENT + messages.text("difference", said(line))));
     TextColumns table = new TextColumns();
-    table.row(label("question.risk"), Cell.of(messages.text("on", question.risk(), place(view))));
+    table.row(
+        label("question.risk"), Cell.of(messages.text("on", risk(question.risk()), place(view))));
     table.row(label("question.needs"), Cell.of(needed(question.approvals())));
     for (int i = 0; i < question.excluded().size(); i++) {
       table.row(
@@ -119,7 +120,7 @@ final class QuestionText {
 
   private List<String> planned(PlannedStep step) {
     List<String> lines = new ArrayList<>();
-    lines.add(INDENT + messages.text("planned", step.path(), step.action(), step.risk()));
+    lines.add(INDENT + messages.text("planned", step.path(), step.action(), risk(step.risk())));
     TextColumns table = new TextColumns();
     step.input().forEach((name, value) -> table.row(Cell.of(name), Cell.of(value(value))));
     step.facts()
@@ -139,6 +140,14 @@ final class QuestionText {
 
   private String said(Text text) {
     return TerminalText.line(text.in(style.language()));
+  }
+
+  private String risk(String word) {
+    return switch (word) {
+      case "read", "temporary", "reversible", "disruptive", "dangerous", "irreversible" ->
+          messages.text("risk." + word);
+      default -> TerminalText.line(word);
+    };
   }
 
   private String fidelity(String word) {

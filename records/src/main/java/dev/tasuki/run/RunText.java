@@ -130,7 +130,9 @@ public final class RunText {
 
   private List<String> summary(RunView view, Optional<List<String>> yours) {
     TextColumns table = new TextColumns();
-    table.row(label("wrong"), wrong(view));
+    if (!view.wrong().isEmpty()) {
+      table.row(label("wrong"), new Cell(said(view.wrongText()), TerminalColour.BAD));
+    }
     for (int i = 0; i < view.changes().size(); i++) {
       table.row(
           i == 0 ? label("changed") : Cell.of(""), Cell.of(change(view, view.changes().get(i))));
@@ -153,12 +155,6 @@ public final class RunText {
 
   private Cell label(String key) {
     return new Cell(messages.text(key), TerminalColour.BOLD);
-  }
-
-  private Cell wrong(RunView view) {
-    return view.wrong().isEmpty()
-        ? Cell.of(messages.text("wrong.nothing"))
-        : new Cell(said(view.wrongText()), TerminalColour.BAD);
   }
 
   private String change(RunView view, Change change) {

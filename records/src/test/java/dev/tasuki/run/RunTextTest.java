@@ -124,7 +124,7 @@ class RunTextTest {
   @Test
   void whoMayNotAnswerIsToldSoInsteadOfGettingACommandThatWillBeRefused() {
     assertThat(english(ZoneOffset.UTC).render(asking(), List.of(), NOW))
-        .contains("Your next  ./tasuki show 7f3ak29q5d --watch   (the question is not yours");
+        .contains("Your next  ./tasuki show 7f3ak29q5d --watch   (you may not answer");
   }
 
   @Test

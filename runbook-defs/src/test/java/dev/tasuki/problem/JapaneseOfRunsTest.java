@@ -121,6 +121,8 @@ class JapaneseOfRunsTest {
       sources.addAll(files(root, ".java"));
     }
     sources.removeIf(file -> PLAYS_OTHERS.matcher(file.toString()).find());
+    // It quotes earlier releases, and says nothing itself.
+    sources.removeIf(file -> file.endsWith("EarlierViews.java"));
     List<String> said = SaidTexts.in(sources, "(Illegal|Unchecked).*").stream().distinct().toList();
     assertThat(said).filteredOn(Sentences::knows).hasSizeGreaterThan(300);
     assertThat(withoutJapanese(said))

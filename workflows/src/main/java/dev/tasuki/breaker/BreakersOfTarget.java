@@ -10,6 +10,7 @@ import dev.tasuki.attempt.BreakerTold;
 import dev.tasuki.breaker.BreakerState.Closed;
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.BreakerRecord;
@@ -50,7 +51,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
       ActivityOptions.newBuilder()
           .setStartToCloseTimeout(Duration.ofSeconds(30))
           .setScheduleToCloseTimeout(Duration.ofHours(1))
-          .setSummary("tells people of a breaker")
+          .setSummary("announces a breaker")
           .build();
 
   private final Verifier verifier;
@@ -127,7 +128,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
                       breaker));
     } catch (ActivityFailure e) {
       Workflow.getLogger(BreakersOfTarget.class)
-          .warn("People could not be told in chat: {} ({})", breaker.inWords(), e.getMessage());
+          .warn("The chat message could not be sent: {} ({})", breaker.inWords(), e.getMessage());
     }
   }
 
@@ -144,8 +145,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     if (!asks.target().equals(board.target()) || asks.asks().size() > MOST_ASKS) {
       throw refusal(
           RunbookError.USAGE_WRONG,
-          "%d alerts about \"%s\" are no question for the breakers of \"%s\""
-              .formatted(asks.asks().size(), asks.target(), board.target()));
+          Text.of("alerts-about-are", asks.asks().size(), asks.target(), board.target()).english());
     }
   }
 

@@ -17,7 +17,7 @@ public final class NoticeMemory implements MemoryWorkflow {
       ActivityOptions.newBuilder()
           .setStartToCloseTimeout(Duration.ofSeconds(30))
           .setScheduleToCloseTimeout(Duration.ofHours(1))
-          .setSummary("tells people of something that does not work")
+          .setSummary("announces a problem")
           .build();
 
   private long came;
@@ -50,7 +50,7 @@ public final class NoticeMemory implements MemoryWorkflow {
                       notice));
     } catch (ActivityFailure e) {
       Workflow.getLogger(NoticeMemory.class)
-          .warn("People could not be told in chat: {} ({})", notice.why(), e.getMessage());
+          .warn("The chat message could not be sent: {} ({})", notice.why(), e.getMessage());
     }
   }
 

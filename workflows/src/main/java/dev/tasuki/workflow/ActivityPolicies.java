@@ -81,7 +81,7 @@ final class ActivityPolicies {
 
   /** One announcement to people: bounded, so that a dead Slack holds up nothing. */
   static ActivityOptions announcing() {
-    return passing(Duration.ofSeconds(20), Duration.ofSeconds(50), "tells people how it stands");
+    return passing(Duration.ofSeconds(20), Duration.ofSeconds(50), "posts the status");
   }
 
   private static ActivityOptions passing(Duration attempt, Duration total, String summary) {

@@ -15,7 +15,7 @@ final class AnnouncementPause {
   static final Duration LENGTH = Duration.ofSeconds(3);
 
   private static final TimerOptions TIMER =
-      TimerOptions.newBuilder().setSummary("gathers news for people").build();
+      TimerOptions.newBuilder().setSummary("collects status updates").build();
 
   private SortedSet<String> announced = new TreeSet<>();
   private boolean asksAnew;

@@ -41,7 +41,7 @@ final class Announcements {
 
   private static final Duration LONGEST_AGAIN = Duration.ofMinutes(10);
   private static final TimerOptions MISSED =
-      TimerOptions.newBuilder().setSummary("tells people again").build();
+      TimerOptions.newBuilder().setSummary("posts the status again").build();
 
   private final Interpreter interpreter;
   private final RunReference reference;

@@ -20,7 +20,7 @@ final class HeldReminders {
   private static final String CHANGE = "tasuki-held-reminders";
 
   private static final TimerOptions REMINDS =
-      TimerOptions.newBuilder().setSummary("reminds people that the run waits for them").build();
+      TimerOptions.newBuilder().setSummary("reminds users that the run waits for them").build();
 
   private final Runnable remind;
 

@@ -72,7 +72,7 @@ public interface RunOperations {
   /** Says how far an attempt is. */
   @SignalMethod(
       name = LiveLine.SIGNAL,
-      description = "How far a step is that goes on. Sent by its worker, for people to read.")
+      description = "How far a step is that goes on. Sent by its worker, for users to read.")
   void liveLine(LiveLine said);
 
   /** How a request for a lock stands. */
@@ -115,6 +115,6 @@ public interface RunOperations {
       description = "Ends the run and leaves everything as it is. Sent by the run that started it.")
   void leave(String reason);
 
-  @QueryMethod(name = VIEW, description = "The run as people see it.")
+  @QueryMethod(name = VIEW, description = "The run as users see it.")
   RunView view();
 }

@@ -2,6 +2,7 @@ package dev.tasuki.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.interpreter.state.RuleChange;
+import dev.tasuki.message.Text;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.workflow.Workflow;
@@ -26,9 +27,8 @@ final class RunRules {
   static void requireKnown(int rules) {
     if (rules > RuleChange.LATEST) {
       throw new Error(
-          ("run %s follows rules %d, and this worker knows only rules up to %d. The run is unchanged"
-                  + " and waits. Start a worker of the release that began the run, or of a later one")
-              .formatted(Workflow.getInfo().getWorkflowId(), rules, RuleChange.LATEST));
+          Text.of("rules.newer", Workflow.getInfo().getWorkflowId(), rules, RuleChange.LATEST)
+              .english());
     }
   }
 

@@ -188,7 +188,7 @@ class HeldByPeopleTest {
             .go();
     assertThat(world.view().held().getFirst().why())
         .endsWith(
-            "gave up, since has(result.broken); a retry looks again, and does not repeat renew");
+            "gave up, since has(result.broken); a retry checks again, and does not repeat renew");
     world.retry("renewed").hasRan("renew").ended(RunState.DONE);
   }
 

@@ -138,7 +138,7 @@ final class LostAttemptTest {
             .heldAt("replace", "done", "retry", "undo", "abort")
             .state("replace", StepState.UNKNOWN)
             .hasRan("replace");
-    assertThat(world.view().held().getFirst().why()).contains("the look for its effect failed");
+    assertThat(world.view().held().getFirst().why()).contains("the check for its effect failed");
   }
 
   @Test

@@ -48,7 +48,7 @@ final class RehearsalTest {
     assertThat(detail(world, "act")).contains("would ask @sre or @dba: Replace it?");
     assertThat(world.view().now())
         .contains(
-            "nothing was changed. Changes looked at: 2 (full), 0 (permission-only), 0 (none).");
+            "nothing was changed. Changes previewed: 2 (full), 0 (permission-only), 0 (none).");
     assertThat(world.view().changes()).isEmpty();
   }
 

@@ -60,7 +60,7 @@ class CallsForPeopleTest {
       assertThat(fixture.replies("has stopped"))
           .singleElement()
           .asString()
-          .contains("may have happened", "Look whether it did");
+          .contains("may have happened", "Check whether it did");
     }
   }
 
@@ -75,7 +75,7 @@ class CallsForPeopleTest {
       assertThat(fixture.replies("Still waiting")).singleElement().asString().contains(ALICE);
       assertThat(fixture.paged).isEmpty();
       known = after(fixture, held, Duration.ofMinutes(30), known);
-      assertThat(fixture.replies("Also called")).singleElement().asString().contains(ALICE, BOB);
+      assertThat(fixture.replies("Escalated to")).singleElement().asString().contains(ALICE, BOB);
       after(fixture, held, Duration.ofMinutes(31), known);
       assertThat(fixture.replies("has stopped")).hasSize(3);
       assertThat(fixture.paged)

@@ -1,6 +1,7 @@
 package dev.tasuki.interpreter.gates;
 
 import dev.tasuki.interpreter.context.Run;
+import dev.tasuki.message.Text;
 import dev.tasuki.outline.AnswerUse;
 import dev.tasuki.run.RunView.Excluded;
 import java.util.ArrayList;
@@ -41,19 +42,11 @@ final class ExcludedPeople {
     return AnswerUse.anywhere(run.tree.outline(), run.tree.node(form).step.name());
   }
 
-  static String inWords(Excluded excluded) {
-    return "\""
-        + excluded.person()
-        + "\" "
-        + switch (excluded.why()) {
-          case Excluded.FORM ->
-              "answered the form \""
-                  + excluded.form()
-                  + "\" of this run, on which the question may rest; somebody else has to decide";
-          case Excluded.INPUT ->
-              "changed an input of this run, on which the question may rest; somebody else has to"
-                  + " decide";
-          default -> "asked for this run; somebody else has to decide";
-        };
+  static Text inWords(Excluded excluded) {
+    return switch (excluded.why()) {
+      case Excluded.FORM -> Text.of("refused.form", excluded.person(), excluded.form());
+      case Excluded.INPUT -> Text.of("refused.input", excluded.person());
+      default -> Text.of("refused.requester", excluded.person());
+    };
   }
 }

@@ -291,7 +291,7 @@ final class GateQuestions {
     gate.state = GateMemory.State.OPEN;
     gate.opened = Optional.of(run.now);
     List<String> lines = new ArrayList<>();
-    lines.add("question = " + gate.ask);
+    lines.add(Text.of("question", gate.ask).english());
     run.alertOver().map(Text::english).ifPresent(lines::add);
     gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
     gate.asides = approvals.asides(node, gate.parts);

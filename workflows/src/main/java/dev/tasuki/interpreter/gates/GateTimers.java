@@ -43,7 +43,8 @@ final class GateTimers {
   private void start(Node node, Purpose purpose, Duration time, String what) {
     run.gate(node).timer =
         Optional.of(
-            run.timer(node.path, purpose, time, "the question of " + run.label(node) + what));
+            run.timer(
+                node.path, purpose, time, "the approval request of " + run.label(node) + what));
   }
 
   /** The policy's, or the gate's own if that is shorter. */

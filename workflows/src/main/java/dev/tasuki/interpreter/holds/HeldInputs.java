@@ -43,7 +43,7 @@ final class HeldInputs {
       case GATE ->
           run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
               ? Optional.empty()
-              : Optional.of("it waits for a question");
+              : Optional.of("it waits for an approval");
       case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, DEBT ->
           Optional.of("it does not wait for an action that failed");
     };

@@ -122,7 +122,7 @@ final class SwitchesClient {
                       state.board().isPresent()
                           ? WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE
                           : WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE)
-                  .setStaticSummary("Switches: what people have paused")
+                  .setStaticSummary("Switches: what is paused")
                   .build())
           .start(state);
       return true;

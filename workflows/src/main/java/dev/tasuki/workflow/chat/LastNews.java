@@ -20,7 +20,7 @@ public final class LastNews implements LastNewsWorkflow {
       ActivityOptions.newBuilder()
           .setStartToCloseTimeout(Duration.ofMinutes(1))
           .setRetryOptions(RetryOptions.newBuilder().setMaximumAttempts(1).build())
-          .setSummary("tells people how it stands")
+          .setSummary("posts the status")
           .build();
 
   @Override
