@@ -41,7 +41,7 @@ preflight:
   - when: "!steps.checks.host && !steps.checks.system"
     finish:
       outcome: no-action
-      message: ${params.instance} is ${steps.checks.phase} and fails no check. Check its network and its services.
+      message: ${params.instance} is ${steps.checks.phase} and fails no status check. Investigate its network and its services.
   - { id: machine, run: ec2-machine, with: { instance: "${params.instance}", region: "${params.region}" } }
 
 decide:

@@ -73,4 +73,4 @@ steps:
       outcome: handed-over
       message: Nobody answered, and the suspension of ${params.name} is over. Unless it was fixed, requests fail again.
   - id: over
-    finish: { outcome: done, message: "The suspension of ${params.name} is over. The requests were NOT checked: check their errors." }
+    finish: { outcome: done, message: "The suspension of ${params.name} is over. The requests were NOT checked: review their errors." }

@@ -133,7 +133,7 @@ steps:                                    # a false assert undoes and ends the r
         finish:
           outcome: done
           message: >-
-            ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: check df. Put the size into its
+            ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: run df. Put the size into its
             manifest or volumeClaimTemplates, and delete the snapshot "Tasuki ${run.id}" when it is no longer needed.
       - id: grown
         finish:

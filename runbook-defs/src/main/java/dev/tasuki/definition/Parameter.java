@@ -32,32 +32,6 @@ public record Parameter(
     choices = List.copyOf(choices);
   }
 
-  /** One without a former name. */
-  public Parameter(
-      String name,
-      ParameterType type,
-      Optional<ParameterType> of,
-      Optional<String> description,
-      boolean optional,
-      Optional<Object> defaultValue,
-      List<Object> choices,
-      Optional<String> pattern,
-      Optional<Object> min,
-      Optional<Object> max) {
-    this(
-        name,
-        type,
-        of,
-        description,
-        optional,
-        defaultValue,
-        choices,
-        pattern,
-        min,
-        max,
-        Optional.empty());
-  }
-
   /** Its name, then its former name. */
   public List<String> names() {
     return formerly.map(former -> List.of(name, former)).orElse(List.of(name));

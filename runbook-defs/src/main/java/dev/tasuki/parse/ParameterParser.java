@@ -125,6 +125,7 @@ final class ParameterParser {
                 List.of(),
                 pattern,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     choices.forEach(node -> value("a choice", item, node).ifPresent(allowed::add));
     Parameter chosen = free.withValues(Optional.empty(), allowed);

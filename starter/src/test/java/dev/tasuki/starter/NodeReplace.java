@@ -36,6 +36,7 @@ final class NodeReplace implements Runbooks, StartableRunbook {
           List.of(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
   static final BundleOrigin BUNDLE =
       new BundleOrigin(

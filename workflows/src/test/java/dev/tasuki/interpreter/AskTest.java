@@ -46,7 +46,8 @@ final class AskTest {
             List.of(),
             Optional.empty(),
             Optional.of(1),
-            Optional.of(2));
+            Optional.of(2),
+            Optional.empty());
     return new Step.Ask(
         SampleRunbooks.head("pick", OnFailure.HOLD),
         new Template("Which of ${steps.fleet.nodes.join(', ')}?"),

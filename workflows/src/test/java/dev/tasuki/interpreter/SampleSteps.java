@@ -95,6 +95,7 @@ public final class SampleSteps {
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

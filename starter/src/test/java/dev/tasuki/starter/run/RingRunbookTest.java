@@ -40,7 +40,7 @@ final class RingRunbookTest {
       IntStream.range(10, 50).mapToObj(n -> "workload-number-" + n).toList();
   private static final String FILE =
       """
-      shipped: [cloud-audit-restore, eks-upgrade]
+      shipped: [cloud-audit-restore, eks-upgrade, db-failover]
       people: { members: { a: {}, b: {} }, groups: { "@dev": [a], "@sre": [b] } }
       policy:
         gates:
@@ -121,6 +121,18 @@ final class RingRunbookTest {
         .filter(kind::isInstance)
         .map(kind::cast)
         .toList();
+  }
+
+  @Test
+  void aValueForOneTargetWinsOverTheGeneralOneUnderEitherNameOfTheParameter() {
+    Map<String, Object> given =
+        Map.of("database", "shop", "heir", "a", "stage.failoverTarget", "b", "prod.heir", "c");
+
+    assertThat(
+            over(english, "db-failover", "fleet", given, Mode.DIAGNOSE).parameters(new TreeMap<>()))
+        .containsEntry("dev.failoverTarget", "a")
+        .containsEntry("stage.failoverTarget", "b")
+        .containsEntry("prod.failoverTarget", "c");
   }
 
   @Test

@@ -101,7 +101,8 @@ final class Tasks {
         List.of(),
         Optional.empty(),
         Optional.of(1L),
-        Optional.of(300L));
+        Optional.of(300L),
+        Optional.empty());
   }
 
   /** Takes an answer that was checked: it is done. */

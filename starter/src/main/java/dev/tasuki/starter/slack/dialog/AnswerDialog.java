@@ -102,6 +102,7 @@ record AnswerDialog(RunService service) {
         field.choices(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
