@@ -11,7 +11,7 @@ import java.util.List;
 public final class GetIncident {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("incident.get", Input.class, Output.class)
-          .summary("Reads how an incident stands, and what keeps it from being closed.")
+          .summary("Reads the status of an incident, and what prevents closing it.")
           .integration("Tasuki: its incidents")
           .manual("tasuki incident show ${input.id}")
           .build();
@@ -27,7 +27,7 @@ public final class GetIncident {
   public record Output(
       @Describe(value = "What is wrong.", example = "Checkout fails") @Bounds(max = "200")
           String title,
-      @Describe(value = "The service that is hit; empty where nobody knows.", example = "checkout")
+      @Describe(value = "The affected service; empty if unknown.", example = "checkout")
           @Bounds(max = "100")
           String service,
       @Describe(value = "`SEV1` to `SEV4`.", example = "SEV2") @Bounds(max = "4") String severity,
@@ -37,7 +37,7 @@ public final class GetIncident {
               example = "resolved")
           @Bounds(max = "16")
           String phase,
-      @Describe(value = "Since when it is in this phase.", example = "2026-11-22T09:10:00Z")
+      @Describe(value = "When this phase began.", example = "2026-11-22T09:10:00Z")
           Instant phaseSince,
       @Describe(value = "When the problem was detected.", example = "2026-11-22T08:00:00Z")
           Instant detected,
@@ -47,7 +47,7 @@ public final class GetIncident {
               example = "hanako")
           @Bounds(max = "63")
           String commander,
-      @Describe(value = "Only one group may know of it.", example = "false") boolean restricted,
+      @Describe(value = "Whether only one group can see it.", example = "false") boolean restricted,
       @Describe(
               value =
                   "`en` or `ja`: the language of the installation, for texts that a runbook writes.",
@@ -74,37 +74,38 @@ public final class GetIncident {
           @Bounds(max = "100")
           List<String> changedTargets,
       @Describe(
-              value = "The actions by which they did, each once.",
+              value = "The actions that made those changes, each listed once.",
               example = "[ kubernetes.cordon ]")
           @Bounds(max = "100")
           List<String> changedBy,
       @Describe(
-              value = "Why it cannot be closed, apart from the run that asks; the first 20.",
-              example = "[ The outside report gdpr is neither made nor waived ]")
+              value = "Why it cannot be closed, apart from the calling run; the first 20.",
+              example = "[ The regulatory notification gdpr has not been submitted or waived ]")
           @Bounds(max = "20")
           List<String> obstacles,
       @Describe(
-              value = "Fields that its report needs and lacks: `occurred`, `cause`, `scope`.",
+              value =
+                  "Required fields that are missing from its report: `occurred`, `cause`, `scope`.",
               example = "[ cause ]")
           @Bounds(max = "10")
           List<String> missingFields,
       @Describe(
-              value = "What is to prevent a repeat and is not done; the first 50.",
+              value = "Its open action items; the first 50.",
               example = "[ { number: 1, what: Alert on the disk } ]")
           @Bounds(max = "50")
           List<Todo> todos,
       @Describe(
-              value = "The review that its severity asks for: `full`, `short` or `ticket`.",
+              value = "The review that its severity requires: `full`, `short` or `ticket`.",
               example = "full")
           @Bounds(max = "16")
           String review,
       @Describe(
               value =
-                  "When the review is due: so many business days after the present phase began.",
+                  "When the review is due: the configured number of business days after the present phase began.",
               example = "2026-11-27T09:10:00Z")
           Instant reviewDue,
       @Describe(
-              value = "Changes of systems that its ended runs have not taken back; the last 100.",
+              value = "Changes of systems that its ended runs have not rolled back; the last 100.",
               example = "[ { runbook: node-replace, step: aside } ]")
           @Bounds(max = "100")
           List<Standing> standing) {
@@ -129,14 +130,16 @@ public final class GetIncident {
       @Describe(value = "Its action.", example = "kubernetes.cordon") @Bounds(max = "63")
           String action,
       @Describe(
-              value = "Its title and its run, as `incident.found` should be told.",
+              value = "Its title and its run, in the form that `incident.found` expects.",
               example = "Cordon n1 (node-replace:prod-a:5f0c)")
           @Bounds(max = "300")
           String line,
-      @Describe(value = "A step of a `finally` was to end it, and was not done.", example = "false")
+      @Describe(
+              value = "Whether a `finally` step should have reverted it, and did not complete.",
+              example = "false")
           boolean cleanUpMissed) {}
 
-  /** One thing to do. */
+  /** One action item. */
   @TypeName("incident.GetIncident.Todo")
   public record Todo(
       @Describe(value = "Its number in the incident.", example = "1") long number,

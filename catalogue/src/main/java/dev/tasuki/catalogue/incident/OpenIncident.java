@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * {@code incident.open}: the incident calls people by its severity, and again until one answers. A
+ * {@code incident.open}: the incident pages responders by its severity until one acknowledges. A
  * restricted one is opened by a person, since everybody can see the run that would open it.
  */
 public final class OpenIncident {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("incident.open", Input.class, Output.class)
           .summary(
-              "Opens an incident, or joins the run's own or the open one of its target and service.")
+              "Opens an incident, or joins the run's own incident or the open one for its target and service.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .needsNoUndo(
@@ -33,20 +33,20 @@ public final class OpenIncident {
       @Describe(value = "What is wrong, in one line.", example = "Checkout fails")
           @Bounds(min = "1", max = "200")
           String title,
-      @Describe(value = "The service that is hit; empty where nobody knows.", example = "checkout")
+      @Describe(value = "The affected service; empty if unknown.", example = "checkout")
           @Preset("")
           @Bounds(max = "100")
           String service,
       @Describe(
               value =
-                  "How many users are hit. `most` and `unknown` give SEV1, `some` SEV3, `none` SEV4; with `security` at least SEV2.",
+                  "How many users are affected. `most` and `unknown` give SEV1, `some` SEV3, `none` SEV4; with `security` at least SEV2.",
               example = "some")
           @Preset("unknown")
           @Bounds(pattern = "none|some|most|unknown")
           String impact,
       @Describe(
               value =
-                  "The least severity, whatever the impact. That of an incident that is joined is raised, and never lowered.",
+                  "The minimum severity, whatever the impact. The severity of a joined incident is raised, never lowered.",
               example = "SEV2")
           @Preset("SEV4")
           @Bounds(pattern = "SEV[1-4]")
@@ -61,13 +61,12 @@ public final class OpenIncident {
           @Preset("false")
           boolean security,
       @Describe(
-              value = "When it was noticed; left out, when the run began.",
+              value = "When it was detected; by default, when the run began.",
               example = "2026-11-22T08:00:00Z")
           Optional<Instant> detected) {}
 
   @TypeName("incident.OpenIncident.Output")
   public record Output(
-      @Describe(value = "False if the incident was there already.", example = "true")
-          boolean changed,
+      @Describe(value = "False if the incident already existed.", example = "true") boolean changed,
       @Describe(value = "Its id.", example = "INC-2026-0142") @Bounds(max = "100") String id) {}
 }

@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.SameAs;
 import java.util.List;
 
 /**
- * {@code incident.found}: what is left keeps the incident from being closed, until another look no
+ * {@code incident.found}: what is left keeps the incident from being closed, until another check no
  * longer finds it or a person settles it.
  */
 public final class ReportLeftovers {
@@ -30,14 +30,14 @@ public final class ReportLeftovers {
       @SameAs(UpdateIncident.Input.class) String id,
       @Describe(
               value =
-                  "The actions whose traces were looked for. For the others the incident goes by what its runs did.",
+                  "The actions whose effects were checked. For other actions the incident relies on the record of its runs.",
               example = "[ kubernetes.cordon ]")
           @Preset("[]")
           @Bounds(max = "20")
           List<String> actions,
       @Describe(
               value =
-                  "A line for each thing that is still there. It replaces what was found before.",
+                  "One line for each remaining cleanup item. The list replaces the previous one.",
               example = "[ Node n1 is cordoned ]")
           @Preset("[]")
           @Bounds(max = "50")

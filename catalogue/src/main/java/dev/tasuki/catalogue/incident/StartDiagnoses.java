@@ -17,7 +17,7 @@ import java.util.List;
 public final class StartDiagnoses {
   public static final ActionContract<Input, UpdateIncident.Output> CONTRACT =
       ActionContract.change("incident.diagnose", Input.class, UpdateIncident.Output.class)
-          .summary("Has up to five runbooks diagnose for an incident that the run belongs to.")
+          .summary("Starts up to five diagnoses for the incident that the run belongs to.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
           .inverse(UpdateIncident.CONTRACT.inverse())

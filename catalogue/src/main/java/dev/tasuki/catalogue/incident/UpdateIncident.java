@@ -19,7 +19,7 @@ public final class UpdateIncident {
           .summary("Records a fact, a status update, a link or another change on an incident.")
           .risk(Risk.REVERSIBLE)
           .repeat(Repeat.SAFE)
-          .needsNoUndo("The log of an incident stays; it changes no system.")
+          .needsNoUndo("The log of an incident is permanent; no system is changed.")
           .integration("Tasuki: its incidents")
           .manual("tasuki incident ${input.op} ${input.id} ${input.subject} ${input.text}")
           .variants(
@@ -52,7 +52,7 @@ public final class UpdateIncident {
           String id,
       @Describe(
               value =
-                  "The severity (a run only raises it), the phase, whom to page, the name of the link or field, the title of the evidence, the run to join, the trigger of regulatory notifications, or the number of the action item. None for `fact`, `news` and `close`.",
+                  "The severity (a run only raises it), the phase, whom to page, the name of the link or field, the title of the evidence, the run to join, the trigger of regulatory notifications, or the number of the action item. None for `fact`, `news` (a status update) and `close`.",
               example = "ticket")
           @Preset("")
           @Bounds(max = "300")

@@ -15,7 +15,7 @@ import java.time.Instant;
 public final class PagerIncident {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("pager.get", Input.class, Output.class)
-          .summary("Reads how an incident stands at the pager.")
+          .summary("Reads the status of an incident in the paging service.")
           .integration("pager: read incidents")
           .manual("Look up ${input.key} at the pager")
           .build();
