@@ -9,6 +9,7 @@ import dev.tasuki.attempt.IncidentDelivery;
 import dev.tasuki.attempt.IncidentTold;
 import dev.tasuki.configuration.SystemKind;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.message.Text;
 import dev.tasuki.pager.PageGroups;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.record.Target;
@@ -100,9 +101,7 @@ public final class DeliverNotice implements EngineActivity<IncidentDelivery, Inc
   private static IncidentTold lacking(IncidentDelivery delivery) {
     return new IncidentTold(
         List.of(),
-        delivery.notice().round() > 1
-            ? List.of()
-            : List.of("tasuki.yml has no system for this way of calling"),
+        delivery.notice().round() > 1 ? List.of() : List.of(Text.of("notice.no-system")),
         Optional.empty());
   }
 }

@@ -7,11 +7,13 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ActivityNames;
 import dev.tasuki.attempt.IncidentTold;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +42,8 @@ final class Deliveries {
   private final int mostAttempts;
   private final SortedMap<String, Object> notes;
   private final SortedSet<String> reached = new TreeSet<>();
-  private final SortedSet<String> missed = new TreeSet<>();
-  private final SortedSet<String> postponed = new TreeSet<>();
+  private final SortedSet<Text> missed = new TreeSet<>(Comparator.comparing(Text::english));
+  private final SortedSet<Text> postponed = new TreeSet<>(missed.comparator());
   private Optional<String> acknowledgedBy = Optional.empty();
   private Optional<RuntimeException> passing = Optional.empty();
 
@@ -87,7 +89,7 @@ final class Deliveries {
     String people = String.join(", ", whom);
     // With more than this note a hand can follow what it has sent.
     if (part.lastProgress().keySet().equals(Set.of(SENT))) {
-      miss("whether %s was reached is not known; it is not sent again".formatted(people));
+      miss(Text.of("notice.unknown", people));
       return Optional.empty();
     }
     String end;
@@ -111,15 +113,15 @@ final class Deliveries {
     ApplicationFailure failure =
         FAILURES.map(e, new FailureMapper.Progress(ActivityNames.INCIDENT_NOTICE, false, sent));
     ErrorCategory category = RunbookError.byId(failure.getType()).orElseThrow().category();
-    String why = failure.getOriginalMessage();
+    Text why = Text.unkeyed(failure.getOriginalMessage());
     if (category.passing() && attempt.call().attempt() < mostAttempts) {
       passing = Optional.of(e);
       // A page whose answer was lost may have arrived.
-      postponed.add("the page to %s is not confirmed, and is sent again: %s".formatted(whom, why));
+      postponed.add(Text.of("notice.unconfirmed", whom, why));
     } else if (category.definite()) {
-      miss("%s was not reached: %s".formatted(whom, why));
+      miss(Text.of("notice.failed", whom, why));
     } else {
-      miss("whether %s was reached is not known; it is not sent again".formatted(whom));
+      miss(Text.of("notice.unknown", whom));
     }
     return category.definite();
   }
@@ -128,7 +130,7 @@ final class Deliveries {
     reached.add(whom);
   }
 
-  synchronized void miss(String why) {
+  synchronized void miss(Text why) {
     missed.add(why);
   }
 
@@ -149,10 +151,15 @@ final class Deliveries {
 
   /** For parts that may be sent twice: the incident logs this, and sends again if that may help. */
   synchronized IncidentTold soFar() {
-    return new IncidentTold(List.copyOf(reached), unreached(), acknowledgedBy, passing.isPresent());
+    return new IncidentTold(
+        List.copyOf(reached),
+        Text.inEnglish(unreached()),
+        acknowledgedBy,
+        passing.isPresent(),
+        unreached());
   }
 
-  private List<String> unreached() {
+  private List<Text> unreached() {
     return Stream.concat(missed.stream(), postponed.stream()).toList();
   }
 

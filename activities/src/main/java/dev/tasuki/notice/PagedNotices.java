@@ -10,6 +10,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.rule.IncidentSeverity;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.pager.PageGroups;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.people.Audience;
@@ -75,7 +76,7 @@ record PagedNotices(
       String name, IncidentNotice notice, String summary, Deliveries deliveries) {
     boolean paged = groups.trigger(Audience.group(name, people.people()), notice.key(), summary);
     if (!paged && notice.round() <= 1) {
-      deliveries.miss("%s has no pager in tasuki.yml".formatted(name));
+      deliveries.miss(Text.of("notice.no-pager", name));
     }
     return paged;
   }

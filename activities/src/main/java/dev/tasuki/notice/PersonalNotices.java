@@ -7,6 +7,7 @@ import dev.tasuki.attempt.IncidentTold;
 import dev.tasuki.catalogue.people.CallPhone;
 import dev.tasuki.catalogue.people.SendMail;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.message.Text;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.people.Audience;
 import java.util.List;
@@ -35,7 +36,7 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
             delivery,
             deliveries,
             member -> member.contact().mail(),
-            "%s has no mail address in tasuki.yml");
+            name -> Text.of("notice.no-mail", name));
     for (Member member : members) {
       List<String> to = List.of(member.name());
       Locale language = language(member);
@@ -57,14 +58,10 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
             delivery,
             deliveries,
             member -> member.contact().phone(),
-            "%s has no phone number in tasuki.yml");
+            name -> Text.of("notice.no-phone", name));
     members.stream()
         .skip(MOST_CALLS)
-        .forEach(
-            member ->
-                deliveries.miss(
-                    "%s was not phoned, since at most %d responders are phoned at once"
-                        .formatted(member.name(), MOST_CALLS)));
+        .forEach(member -> deliveries.miss(Text.of("notice.too-many", member.name(), MOST_CALLS)));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       members.stream()
           .limit(MOST_CALLS)
@@ -84,7 +81,7 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
         deliveries.once(
             name, List.of(name), hands.of(CallPhone.CONTRACT), call, PersonalNotices::word);
     if (end.equals(Optional.of(UNANSWERED))) {
-      deliveries.miss("%s did not pick up the phone".formatted(name));
+      deliveries.miss(Text.of("notice.unanswered", name));
     } else if (end.isPresent()) {
       deliveries.reach(name);
       if (end.get().equals(ACKNOWLEDGED)) {
@@ -105,12 +102,12 @@ record PersonalNotices(Addressees people, HandList hands, NoticeTexts texts) {
       IncidentDelivery delivery,
       Deliveries deliveries,
       Function<Member, Optional<String>> address,
-      String lacking) {
+      Function<String, Text> lacking) {
     Audience audience = Audience.of(delivery.notice().to(), delivery.view(), people);
     audience.missed().forEach(deliveries::miss);
     audience.members().stream()
         .filter(member -> address.apply(member).isEmpty())
-        .forEach(member -> deliveries.miss(lacking.replace("%s", member.name())));
+        .forEach(member -> deliveries.miss(lacking.apply(member.name())));
     return audience.members().stream().filter(member -> address.apply(member).isPresent()).toList();
   }
 

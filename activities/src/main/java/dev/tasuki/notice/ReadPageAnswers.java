@@ -13,6 +13,7 @@ import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentOpening;
 import dev.tasuki.incident.IncidentView.OpenCall;
 import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.message.Text;
 import dev.tasuki.outbound.SystemFailure;
 import dev.tasuki.outbound.Systems;
 import dev.tasuki.pager.PagerDutyIncidents;
@@ -59,34 +60,24 @@ public record ReadPageAnswers(
   @Override
   public PageAnswers run(PagedCalls asked) {
     List<PageAnswers.Answered> answered = new ArrayList<>();
-    List<String> notCounted = new ArrayList<>();
+    List<Text> notCounted = new ArrayList<>();
     Map<String, RuntimeException> unread = new TreeMap<>();
     for (OpenCall call : asked.calls()) {
       for (User user : users(asked, call, unread)) {
         Optional<Person> person = person(user);
         if (person.isEmpty()) {
-          notCounted.add(
-              "%s acknowledged a page, but no single person in tasuki.yml has that mail address"
-                  .formatted(user.name()));
+          notCounted.add(Text.of("notice.page-stranger", user.name()));
         } else if (mayAnswer(person.get(), asked.opening())) {
           answered.add(new PageAnswers.Answered(person.get(), call.id()));
         } else {
-          notCounted.add(
-              "%s acknowledged a page, but may give this incident no commands"
-                  .formatted(person.get().name()));
+          notCounted.add(Text.of("notice.page-not-allowed", person.get().name()));
         }
       }
     }
     if (answered.isEmpty() && notCounted.isEmpty() && !unread.isEmpty()) {
       throw unread.values().iterator().next();
     }
-    unread
-        .keySet()
-        .forEach(
-            pager ->
-                notCounted.add(
-                    "who has acknowledged in the system \"%s\" could not be read"
-                        .formatted(pager)));
+    unread.keySet().forEach(pager -> notCounted.add(Text.of("notice.pager-unread", pager)));
     return new PageAnswers(answered, notCounted);
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.people;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.incident.IncidentView;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * @param members each once, by name
  * @param missed a line for each name that leads to nobody who may know of the incident
  */
-public record Audience(List<Member> members, List<String> missed) {
+public record Audience(List<Member> members, List<Text> missed) {
   public Audience {
     members = List.copyOf(members);
     missed = List.copyOf(missed);
@@ -27,7 +28,7 @@ public record Audience(List<Member> members, List<String> missed) {
     Instant now = addressees.clock().instant();
     String only = incident.opening().restrictedTo();
     SortedMap<String, Member> members = new TreeMap<>();
-    List<String> missed = new ArrayList<>();
+    List<Text> missed = new ArrayList<>();
     for (String name : names) {
       List<String> meant =
           (name.startsWith("@") ? people.membersOf(group(name, people), now) : List.of(name))
@@ -37,7 +38,7 @@ public record Audience(List<Member> members, List<String> missed) {
                   .toList();
       meant.forEach(person -> members.put(person, addressees.person(person)));
       if (meant.isEmpty()) {
-        missed.add("%s stands for nobody who can be told".formatted(name));
+        missed.add(Text.of("notice.nobody", name));
       }
     }
     return new Audience(List.copyOf(members.values()), missed);

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incidentmessage.IncidentMessages;
+import dev.tasuki.message.Text;
 import dev.tasuki.people.Addressees;
 import dev.tasuki.people.Audience;
 import dev.tasuki.problem.RunbookError;
@@ -47,7 +48,7 @@ public final class IncidentPosts {
             .filter(channel -> !channel.isEmpty())
             .distinct()
             .toList();
-    String why = "the incident has no channel in Slack";
+    Text why = Text.of("notice.no-channel");
     if (channels.isEmpty() && !delivery.messages().containsKey(IncidentChannel.NO_CHANNEL)) {
       // Its private channel is still to come.
       throw new RunbookException(RunbookError.TARGET_TRANSIENT, why);
@@ -60,7 +61,7 @@ public final class IncidentPosts {
         if (!e.channelUnusable()) {
           throw e;
         }
-        why = String.valueOf(e.getMessage());
+        why = Text.unkeyed(String.valueOf(e.getMessage()));
       }
     }
     return new IncidentTold(List.of(), List.of(why), Optional.empty());
@@ -95,15 +96,14 @@ public final class IncidentPosts {
 
   private static IncidentTold told(Audience audience, List<String> outside) {
     List<String> reached = new ArrayList<>();
-    List<String> missed = new ArrayList<>(audience.missed());
+    List<Text> missed = new ArrayList<>(audience.missed());
     for (Member member : audience.members()) {
       if (member.slackUser().filter(outside::contains).isPresent()) {
-        missed.add(
-            "%s could not be invited to the channel of the incident".formatted(member.name()));
+        missed.add(Text.of("notice.uninvited", member.name()));
       } else if (member.slackUser().isPresent()) {
         reached.add(member.name());
       } else {
-        missed.add("%s has no slack-user in tasuki.yml".formatted(member.name()));
+        missed.add(Text.of("notice.no-slack", member.name()));
       }
     }
     return new IncidentTold(reached, missed, Optional.empty());

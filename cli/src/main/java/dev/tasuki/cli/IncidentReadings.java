@@ -1,6 +1,5 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.incident.IncidentEntry;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.text.IncidentText;
@@ -116,14 +115,15 @@ final class IncidentReadings {
   static final class Log extends OneIncidentCommand {
     @Override
     ExitCode execute() {
-      List<IncidentEntry> log = api().get(path(), IncidentView.class).value().log();
+      IncidentView view = api().get(path(), IncidentView.class).value();
       Wording words = new Wording(terminal().language(), terminal().zone());
       terminal()
           .print(
               output == Output.json
-                  ? Json.write(log) + "\n"
-                  : log.stream()
-                      .map(entry -> TerminalText.line(words.entry(entry), Integer.MAX_VALUE) + "\n")
+                  ? Json.write(view.log()) + "\n"
+                  : view.log().stream()
+                      .map(entry -> words.entry(entry, view.runs()))
+                      .map(line -> TerminalText.line(line, Integer.MAX_VALUE) + "\n")
                       .collect(Collectors.joining()));
       return ExitCode.DONE;
     }

@@ -13,6 +13,7 @@ import dev.tasuki.incident.IncidentPhase;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class IncidentCommandsTest {
         Optional.empty(),
         Optional.empty(),
         1,
-        List.of(new IncidentEntry(1, at, IncidentEntry.Kind.OPENED, "ben", "SEV2", "")),
+        List.of(new IncidentEntry(1, at, IncidentEntry.Kind.OPENED, "ben", "SEV2", "", Text.EMPTY)),
         false);
   }
 

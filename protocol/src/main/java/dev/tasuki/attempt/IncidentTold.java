@@ -1,5 +1,7 @@
 package dev.tasuki.attempt;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,14 +13,19 @@ import java.util.Optional;
  * @param again whether some of those who were missed may be reached if it is sent again
  */
 public record IncidentTold(
-    List<String> reached, List<String> missed, Optional<String> acknowledgedBy, boolean again) {
+    List<String> reached,
+    List<String> missed,
+    Optional<String> acknowledgedBy,
+    boolean again,
+    @Beside List<Text> missedTexts) {
   public IncidentTold {
     reached = List.copyOf(reached);
     missed = List.copyOf(missed);
+    missedTexts = Text.beside(missed, missedTexts);
   }
 
   /** Of a notice that is not sent again. */
-  public IncidentTold(List<String> reached, List<String> missed, Optional<String> acknowledgedBy) {
-    this(reached, missed, acknowledgedBy, false);
+  public IncidentTold(List<String> reached, List<Text> missed, Optional<String> acknowledgedBy) {
+    this(reached, Text.inEnglish(missed), acknowledgedBy, false, missed);
   }
 }

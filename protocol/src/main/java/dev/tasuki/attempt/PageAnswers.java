@@ -1,5 +1,7 @@
 package dev.tasuki.attempt;
 
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Person;
 import java.util.List;
 
@@ -8,10 +10,16 @@ import java.util.List;
  *
  * @param notCounted a line for each acknowledgement that is no answer, with the reason
  */
-public record PageAnswers(List<Answered> answered, List<String> notCounted) {
+public record PageAnswers(
+    List<Answered> answered, List<String> notCounted, @Beside List<Text> notCountedTexts) {
   public PageAnswers {
     answered = List.copyOf(answered);
     notCounted = List.copyOf(notCounted);
+    notCountedTexts = Text.beside(notCounted, notCountedTexts);
+  }
+
+  public PageAnswers(List<Answered> answered, List<Text> notCounted) {
+    this(answered, Text.inEnglish(notCounted), notCounted);
   }
 
   /** A person who may give the incident commands, and the id of the call. */

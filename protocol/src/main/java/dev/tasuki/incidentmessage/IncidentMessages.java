@@ -10,7 +10,6 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.text.IncidentText;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.runmessage.RunButtons;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -83,7 +82,7 @@ public final class IncidentMessages {
                             Block.Row.of(
                                 SlackText.line(run.title(), 80)
                                     + "\n"
-                                    + SlackText.line(Sentences.in(asked.text(), language), 200),
+                                    + SlackText.line(asked.prompt().in(language), 200),
                                 Block.Button.of(
                                         texts.text("button." + asked.kind()),
                                         RunButtons.DETAILS,

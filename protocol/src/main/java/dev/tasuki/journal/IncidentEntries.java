@@ -7,6 +7,7 @@ import dev.tasuki.record.Person;
 import dev.tasuki.record.Signed;
 import dev.tasuki.signature.Verifier;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -28,7 +29,7 @@ public final class IncidentEntries {
                 KIND,
                 entry.at(),
                 entry.by(),
-                incident + " " + IncidentWords.entry(entry, Locale.ENGLISH),
+                incident + " " + IncidentWords.entry(entry, List.of(), Locale.ENGLISH),
                 Map.of(KIND, incident, "entry", entry));
     return written.once(incident + " " + Json.digest(entry));
   }

@@ -1,6 +1,8 @@
 package dev.tasuki.incident;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -12,9 +14,20 @@ import java.util.Locale;
  * @param by a person, {@code run:ID} or {@code alert:NAME}; empty for what the incident did itself
  * @param subject what each kind says
  * @param text the words of a person or a run; may be empty
+ * @param detail the same for any language, where Tasuki wrote some of it
  */
 public record IncidentEntry(
-    int number, Instant at, Kind kind, String by, String subject, String text) {
+    int number,
+    Instant at,
+    Kind kind,
+    String by,
+    String subject,
+    String text,
+    @Beside Text detail) {
+  public IncidentEntry {
+    detail = Text.beside(text, detail);
+  }
+
   /** What happened. The comments say what the subject is. */
   public enum Kind {
     /** The severity. */

@@ -35,6 +35,9 @@ public record IncidentOrigin(
   /** Since this version, the rules say which periods are calendar days. */
   public static final int CALENDAR_DAYS = 2;
 
+  /** Since this version, log entries have keyed texts, which the report's signature covers. */
+  public static final int KEYED_TEXTS = 2;
+
   /** Since 1, a restricted incident takes none of the numbers that are given in order. */
   public static final int VERSION = CALENDAR_DAYS;
 

@@ -1,6 +1,8 @@
 package dev.tasuki.incident;
 
+import dev.tasuki.message.Beside;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.StartRecord;
 import dev.tasuki.run.CleanUp;
 import dev.tasuki.run.RunState;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +42,8 @@ public record IncidentRun(
     List<RunView.Change> changes,
     List<RunView.Answered> answers,
     List<RunView.Evidence> evidence,
-    Optional<Boolean> unattended) {
+    Optional<Boolean> unattended,
+    @Beside Text nowText) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
 
@@ -51,44 +55,11 @@ public record IncidentRun(
     changes = List.copyOf(changes);
     answers = List.copyOf(answers);
     evidence = List.copyOf(evidence);
-  }
-
-  /** One that is no automatic diagnosis. */
-  public IncidentRun(
-      String id,
-      String runbook,
-      String title,
-      String target,
-      String mode,
-      String requester,
-      Instant started,
-      Optional<Instant> ended,
-      String state,
-      String now,
-      List<Asked> waits,
-      List<RunView.Change> changes,
-      List<RunView.Answered> answers,
-      List<RunView.Evidence> evidence) {
-    this(
-        id,
-        runbook,
-        title,
-        target,
-        mode,
-        requester,
-        started,
-        ended,
-        state,
-        now,
-        waits,
-        changes,
-        answers,
-        evidence,
-        Optional.empty());
+    nowText = Text.beside(now, nowText);
   }
 
   /**
-   * An open question.
+   * An open approval request, form or hold.
    *
    * @param kind {@code gate}, {@code form} or {@code held}
    * @param digest of a gate; otherwise empty
@@ -101,14 +72,23 @@ public record IncidentRun(
       String digest,
       String text,
       List<String> who,
-      Instant since) {
+      Instant since,
+      @Beside Text prompt) {
     public static final String GATE = "gate";
     public static final String FORM = "form";
     public static final String HELD = "held";
 
     public Asked {
       who = List.copyOf(who);
+      prompt = Text.beside(text, prompt);
     }
+  }
+
+  /** How it ended, without its state in front. An earlier release stored only the English. */
+  public Text result() {
+    return nowText
+        .argumentOf("now.ended", 1)
+        .orElseGet(() -> Text.unkeyed(now.replaceFirst("^" + Pattern.quote(state + ": "), "")));
   }
 
   public boolean open() {
@@ -143,7 +123,9 @@ public record IncidentRun(
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Text.EMPTY);
   }
 
   /** The same, after Temporal has said that it is not there any more. */
@@ -162,18 +144,35 @@ public record IncidentRun(
         List.of(),
         changes,
         answers,
-        evidence);
+        evidence,
+        Optional.empty(),
+        Text.EMPTY);
   }
 
   /** Without its changes, answers and evidence. */
   public IncidentRun brief() {
     return new IncidentRun(
-        id, runbook, title, target, mode, requester, started, ended, state, now, waits, List.of(),
-        List.of(), List.of());
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        ended,
+        state,
+        now,
+        waits,
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        nowText);
   }
 
   /** It stays the same while a run only works on, so that it is told seldom. */
   public static IncidentRun of(RunView run) {
+    Text now = run.state().ended() ? ending(run) : Text.EMPTY;
     return new IncidentRun(
         run.id(),
         run.runbook(),
@@ -184,41 +183,52 @@ public record IncidentRun(
         run.started(),
         run.state().ended() ? run.ended().or(() -> Optional.of(run.started())) : Optional.empty(),
         run.state().word(),
-        run.state().ended() ? result(run) : "",
+        now.english(),
         last(waits(run)),
         changes(run),
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
         last(run.evidence()),
         Optional.of(true)
             .filter(
-                _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())));
+                _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
+        now);
   }
 
-  private static String result(RunView run) {
+  private static Text ending(RunView run) {
     boolean whole = run.changes().size() <= ENTRIES && run.evidence().size() <= ENTRIES;
-    return whole
-        ? cut(run.now())
-        : "%s (the incident lists only its last %d changes and items of evidence)"
-            .formatted(cut(run.now()), ENTRIES);
+    Text result = run.result().cut(TEXT);
+    return Text.of(
+        "now.ended",
+        run.state().word(),
+        whole ? result : Text.of("incident-lists-last", result, ENTRIES));
   }
 
   private static List<Asked> waits(RunView run) {
     List<Asked> waits = new ArrayList<>();
     for (RunView.Question it : run.questions()) {
-      List<String> who = it.awaited();
+      Text ask = Text.literal(it.ask()).cut(TEXT);
       waits.add(
           new Asked(
-              Asked.GATE, it.gate(), it.revision(), it.digest(), cut(it.ask()), who, it.asked()));
+              Asked.GATE,
+              it.gate(),
+              it.revision(),
+              it.digest(),
+              ask.english(),
+              it.awaited(),
+              it.asked(),
+              ask));
     }
     for (RunView.Form it : run.forms()) {
+      Text ask = it.promptText().cut(TEXT);
       waits.add(
           new Asked(
-              Asked.FORM, it.path(), it.revision(), "", cut(it.text()), it.who(), it.asked()));
+              Asked.FORM, it.path(), it.revision(), "", ask.english(), it.who(), it.asked(), ask));
     }
     for (RunView.Held it : run.held()) {
+      Text why = it.whyText().cut(TEXT);
       waits.add(
           new Asked(
-              Asked.HELD, it.path(), it.revision(), "", cut(it.why()), List.of(), it.since()));
+              Asked.HELD, it.path(), it.revision(), "", why.english(), List.of(), it.since(), why));
     }
     return waits;
   }

@@ -5,6 +5,7 @@ import dev.tasuki.incident.IncidentView.DutyClock;
 import dev.tasuki.incident.IncidentView.Said;
 import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
 import java.time.Duration;
@@ -137,11 +138,14 @@ public final class PlayedNight {
         List.of(
             new RunView.Answered(
                 "back", 1, verdict, by, minute(changed - 1), "", new TreeMap<>(), true)),
-        List.of(new RunView.Evidence("before", "The pods before", "sha256:" + "ab".repeat(32))));
+        List.of(new RunView.Evidence("before", "The pods before", "sha256:" + "ab".repeat(32))),
+        Optional.empty(),
+        Text.EMPTY);
   }
 
   public PlayedNight at(int minutes, Kind kind, String by, String subject, String text) {
-    log.add(new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, text));
+    log.add(
+        new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, text, Text.EMPTY));
     return this;
   }
 

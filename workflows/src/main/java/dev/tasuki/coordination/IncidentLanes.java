@@ -17,6 +17,7 @@ import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.ListedIncident;
 import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
@@ -215,7 +216,9 @@ final class IncidentLanes {
       }
       told =
           new IncidentTold(
-              List.of(), List.of(refusal(e).orElse("no answer in time")), Optional.empty());
+              List.of(),
+              List.of(Text.unkeyed(refusal(e).orElse("no answer in time"))),
+              Optional.empty());
     }
     machine.told(notice, told, now());
     return !told.again();

@@ -10,6 +10,7 @@ import dev.tasuki.journal.UsedIds;
 import dev.tasuki.journal.UsedIds.Use;
 import dev.tasuki.journal.chain.JournalIds;
 import dev.tasuki.journal.chain.JournalNames;
+import dev.tasuki.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class JournalIdsTest {
         incident,
         restricted,
         new IncidentEntry(
-            1, SampleJournal.BEGINNING, IncidentEntry.Kind.OPENED, "ben", "SEV2", ""));
+            1, SampleJournal.BEGINNING, IncidentEntry.Kind.OPENED, "ben", "SEV2", "", Text.EMPTY));
   }
 
   private void later() {

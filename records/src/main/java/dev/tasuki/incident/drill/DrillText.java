@@ -2,6 +2,7 @@ package dev.tasuki.incident.drill;
 
 import dev.tasuki.incident.text.IncidentText;
 import dev.tasuki.incident.text.Wording;
+import dev.tasuki.message.Text;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,9 @@ public final class DrillText {
                     words.ifAny("drill.objective", drill.objective()),
                     words.ifAny("drill.incident", drill.incident()),
                     words.ifAny("drill.faults", String.join(", ", drill.faults())))),
-            words.section("drill.left", drill.left().stream().map(words::sentence)),
+            words.section(
+                "drill.left",
+                drill.left().stream().map(it -> words.text("plain", Text.unkeyed(it)))),
             words.section(
                 "drill.score",
                 drill.score().stream().flatMap(score -> score(score, last(drills), words))),
@@ -50,7 +53,7 @@ public final class DrillText {
 
   /** Why it ended. */
   public static String ending(DrillProgress.Ending ending, Wording words) {
-    return words.text("drill.ended." + ending.why().word(), words.sentence(ending.detail()));
+    return words.text("drill.ended." + ending.why().word(), Text.unkeyed(ending.detail()));
   }
 
   private static String stage(DrillProgress drill, Wording words) {

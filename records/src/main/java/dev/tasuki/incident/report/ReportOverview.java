@@ -41,7 +41,7 @@ record ReportOverview(IncidentReport report, Wording words) {
     List<String> standing =
         report.changes().stream()
             .filter(it -> it.fate().stands())
-            .map(it -> words.text("report.quoted", words.sentence(it.what())))
+            .map(it -> words.text("report.quoted", it.what()))
             .toList();
     List<String> named =
         Wording.all(

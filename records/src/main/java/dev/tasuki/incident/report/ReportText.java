@@ -60,7 +60,7 @@ public final class ReportText {
                 "decisions",
                 report.course().stream()
                     .filter(it -> DECISIONS.contains(it.kind()))
-                    .map(words::entry)),
+                    .map(this::entry)),
             field("left", left()),
             field(
                 "occurred",
@@ -90,10 +90,7 @@ public final class ReportText {
                     .map(
                         it ->
                             words.text(
-                                "report.evidence.line",
-                                words.sentence(it.title()),
-                                it.reference(),
-                                it.by()))),
+                                "report.evidence.line", it.title(), it.reference(), it.by()))),
             field(
                 "reports",
                 Wording.all(
@@ -101,7 +98,7 @@ public final class ReportText {
                     Stream.concat(
                             report.reports().outside().stream(), report.reports().inside().stream())
                         .sorted(Comparator.comparingInt(IncidentEntry::number))
-                        .map(words::entry))),
+                        .map(this::entry))),
             words.section(
                 "report.review",
                 IncidentReport.REVIEW.stream()
@@ -117,6 +114,10 @@ public final class ReportText {
     return section.lines().isEmpty()
         ? new Section(section.heading(), List.of(words.text("report.none")))
         : section;
+  }
+
+  private String entry(IncidentEntry entry) {
+    return words.entry(entry, report.recovery());
   }
 
   private Stream<String> written(String text) {
@@ -145,7 +146,6 @@ public final class ReportText {
   }
 
   private String change(ReportedChange change) {
-    boolean said = change.fate() == ReportedChange.Fate.SETTLED;
     List<String> notes =
         Wording.all(
                 Stream.of(words.text("report.change.made", change.target(), change.at())),
@@ -155,10 +155,7 @@ public final class ReportText {
     return words.text(
         "noted",
         words.text(
-            "report.change." + change.fate().word(),
-            words.sentence(change.what()),
-            said ? change.detail() : words.sentence(change.detail()),
-            change.by()),
+            "report.change." + change.fate().word(), change.what(), change.detail(), change.by()),
         notes);
   }
 
@@ -197,7 +194,7 @@ public final class ReportText {
   private Stream<String> course() {
     int leftOut = report.revision() - report.course().size();
     return Wording.all(
-        report.course().stream().filter(it -> !PAPERWORK.contains(it.kind())).map(words::entry),
+        report.course().stream().filter(it -> !PAPERWORK.contains(it.kind())).map(this::entry),
         leftOut > 0 ? Stream.of(words.text("report.left-out", leftOut)) : Stream.empty());
   }
 
@@ -215,8 +212,7 @@ public final class ReportText {
 
   private Stream<String> run(IncidentRun run) {
     return Wording.all(
-        Stream.of(
-            words.text("report.run", words.sentence(run.title()), run.requester(), words.run(run))),
+        Stream.of(words.text("report.run", run.title(), run.requester(), words.run(run))),
         Bookkeeping.realChanges(run).map(change -> words.change(run, change)));
   }
 }

@@ -113,7 +113,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                                 words.text(
                                     "waiting." + asked.kind(),
                                     run.id(),
-                                    words.sentence(asked.text()),
+                                    asked.prompt(),
                                     asked.who(),
                                     asked.since()))));
   }

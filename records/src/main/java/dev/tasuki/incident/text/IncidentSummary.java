@@ -72,6 +72,6 @@ public final class IncidentSummary {
         key,
         Wording.all(
             earlier > 0 ? Stream.of(words.text("summary.earlier", earlier)) : Stream.empty(),
-            entries.stream().skip(earlier).map(words::entry)));
+            entries.stream().skip(earlier).map(it -> words.entry(it, view.runs()))));
   }
 }

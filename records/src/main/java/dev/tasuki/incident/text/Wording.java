@@ -7,7 +7,7 @@ import dev.tasuki.incident.IncidentView.Prevention;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.text.IncidentText.Section;
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.LocalTimes;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,13 +48,14 @@ public final class Wording {
     return language;
   }
 
-  /** The text of a key; moments and durations among the arguments are put into words. */
+  /** The text of a key; texts, times and durations among the arguments are put into words. */
   public String text(String key, Object... arguments) {
     return texts.text(key, Arrays.stream(arguments).map(this::inWords).toArray());
   }
 
   private String inWords(Object argument) {
     return switch (argument) {
+      case Text text -> LocalTimes.in(text, language, zone);
       case Instant at -> MOMENT.format(LocalTimes.at(at, zone));
       case Duration span -> span(span);
       case List<?> list -> list.stream().map(this::inWords).collect(Collectors.joining(", "));
@@ -99,26 +99,19 @@ public final class Wording {
   }
 
   /** With its time before it, and its number behind it. */
-  public String entry(IncidentEntry entry) {
+  public String entry(IncidentEntry entry, List<IncidentRun> runs) {
     return text(
         "entry",
         IN_LOG.format(LocalTimes.at(entry.at(), zone)),
-        LocalTimes.in(IncidentWords.entry(entry, language), zone),
+        LocalTimes.in(IncidentWords.entry(entry, runs, language), zone),
         entry.number());
-  }
-
-  /** What a run says of itself. */
-  public String sentence(String english) {
-    return LocalTimes.in(Sentences.in(english, language), zone);
   }
 
   public String run(IncidentRun run) {
     boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
     String state = own ? text("run." + run.state()) : ofRuns.text("run." + run.state());
     String mode = run.mode().isEmpty() ? "" : text("run.mode", run.mode());
-    // The last word of a run begins with its state.
-    String last = run.now().replaceFirst("^" + Pattern.quote(run.state() + ": "), "");
-    return with(text("run", run.id(), mode, state), sentence(last));
+    return with(text("run", run.id(), mode, state), inWords(run.result()));
   }
 
   public String change(IncidentRun run, RunView.Change change) {
@@ -134,10 +127,7 @@ public final class Wording {
     }
     String what =
         text(
-            "change",
-            IN_LOG.format(LocalTimes.at(change.at(), zone)),
-            run.target(),
-            sentence(change.what()));
+            "change", IN_LOG.format(LocalTimes.at(change.at(), zone)), run.target(), change.what());
     return notes.isEmpty() ? what : text("noted", what, notes);
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.PlayedNight;
 import dev.tasuki.incident.report.ReportedChange.Fate;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.CleanUp;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
@@ -58,7 +59,9 @@ class ReportedChangeTest {
             List.of(),
             List.of(changes),
             List.of(),
-            List.of()));
+            List.of(),
+            Optional.empty(),
+            Text.EMPTY));
   }
 
   private List<Fate> fates() {

@@ -10,6 +10,7 @@ import dev.tasuki.incident.IncidentOrigin;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView.OpenCall;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.message.Text;
 import dev.tasuki.notice.ReadPageAnswers;
 import dev.tasuki.policy.IncidentNames;
 import dev.tasuki.record.Person;
@@ -84,9 +85,7 @@ final class PageAnswersTest {
   void whoIsUnknownOrMayNotCommandAnswersNothing() {
     send("acknowledge", 2);
     PageAnswers refused =
-        new PageAnswers(
-            List.of(),
-            List.of("hanako acknowledged a page, but may give this incident no commands"));
+        new PageAnswers(List.of(), List.of(Text.of("notice.page-not-allowed", "hanako")));
     assertThat(read("@csirt", Instant.EPOCH)).isEqualTo(refused);
     letOnlyTheCsirtCommand();
     assertThat(read("", Instant.EPOCH)).isEqualTo(refused);

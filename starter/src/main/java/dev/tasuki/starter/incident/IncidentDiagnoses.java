@@ -157,7 +157,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
       if (e.error().category().passing()) {
         throw e;
       }
-      return Optional.of(Bounded.line(words.sentence(String.valueOf(e.getMessage())), REASON));
+      return Optional.of(Bounded.line(words.text("plain", e.text()), REASON));
     }
   }
 

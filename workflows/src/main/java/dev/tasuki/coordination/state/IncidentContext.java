@@ -9,6 +9,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.rule.SeverityRule;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.policy.Quorum;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -122,8 +123,15 @@ final class IncidentContext {
   }
 
   void log(Kind kind, String by, String subject, String text) {
+    log(kind, by, subject, text, Text.EMPTY);
+  }
+
+  /** A replay signs the log again, so the English must never come from a bundle of this build. */
+  void log(Kind kind, String by, String subject, String english, Text text) {
     memory.revision++;
-    IncidentEntry entry = new IncidentEntry(memory.revision, now, kind, by, subject, text);
+    Text detail = origin.version() >= IncidentOrigin.KEYED_TEXTS ? text : Text.EMPTY;
+    IncidentEntry entry =
+        new IncidentEntry(memory.revision, now, kind, by, subject, english, detail);
     memory.log.add(entry);
     logBytes += bytes(entry);
     // What was signed stays as it is; only todos add to the log then.
@@ -147,7 +155,8 @@ final class IncidentContext {
   }
 
   private static int bytes(IncidentEntry entry) {
-    return ENTRY_BYTES + jsonBytes(entry.by() + entry.subject() + entry.text());
+    int detail = entry.detail().isUnkeyed() ? 0 : jsonBytes(entry.detail());
+    return ENTRY_BYTES + detail + jsonBytes(entry.by() + entry.subject() + entry.text());
   }
 
   /** At most: what is not ASCII counts as three. */

@@ -15,6 +15,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Answer;
 import dev.tasuki.record.Person;
@@ -206,10 +207,10 @@ public final class IncidentMachine {
       memory.outbox.add(notice);
     }
     if (notice.round() > 0 && notice.kind() != IncidentNotice.Kind.CALL_OVER) {
-      logOnce(Kind.REACHED, notice.way(), String.join(", ", told.reached()));
+      logOnce(Kind.REACHED, notice.way(), Text.unkeyed(String.join(", ", told.reached())));
       orders.calls.reached(notice, told.reached());
     }
-    logOnce(Kind.UNDELIVERED, notice.way(), String.join("; ", told.missed()));
+    logOnce(Kind.UNDELIVERED, notice.way(), Text.join("; ", told.missedTexts()));
     told.acknowledgedBy()
         .ifPresent(name -> orders.commanders.acknowledgedByPhone(name, notice.subject()));
   }
@@ -223,25 +224,27 @@ public final class IncidentMachine {
     incident.now = now;
     for (PageAnswers.Answered one : answers.answered()) {
       if (!orders.commanders.acknowledgedInPager(one.person(), one.call())) {
+        String name = one.person().name();
+        String signed =
+            "%s acknowledged a page that is for others, so the call goes on".formatted(name);
         logOnce(
             Kind.UNDELIVERED,
             CallWay.PAGER,
-            "%s acknowledged a page that is for others, so the call goes on"
-                .formatted(one.person().name()));
+            Text.beside(signed, Text.of("notice.page-for-others", name)));
       }
     }
-    answers.notCounted().forEach(why -> logOnce(Kind.UNDELIVERED, CallWay.PAGER, why));
+    answers.notCountedTexts().forEach(why -> logOnce(Kind.UNDELIVERED, CallWay.PAGER, why));
   }
 
-  private void logOnce(Kind kind, CallWay way, String people) {
-    String text = ShortText.of(JournalEntry.line(people), 500);
+  private void logOnce(Kind kind, CallWay way, Text people) {
+    String text = ShortText.of(JournalEntry.line(people.english()), 500);
     boolean known =
         memory.log.stream()
             .anyMatch(
                 it ->
                     it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
     if (!text.isEmpty() && !known && memory.closed.isEmpty()) {
-      incident.log(kind, "", way.word(), text);
+      incident.log(kind, "", way.word(), text, text.equals(people.english()) ? people : Text.EMPTY);
     }
   }
 

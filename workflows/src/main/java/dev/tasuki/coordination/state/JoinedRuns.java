@@ -5,6 +5,7 @@ import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentRun;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.text.Bookkeeping;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
 import java.time.Instant;
@@ -75,7 +76,8 @@ final class JoinedRuns {
               ? run.now()
               : Stream.of(run.state(), run.now())
                   .filter(it -> !it.isEmpty())
-                  .collect(Collectors.joining(": ")));
+                  .collect(Collectors.joining(": ")),
+          run.nowText());
       bound();
     }
   }
@@ -94,27 +96,38 @@ final class JoinedRuns {
   }
 
   private void answered(IncidentRun before, IncidentRun run, RunView.Answered answer) {
-    String asked =
+    Text asked =
         before.waits().stream()
             .filter(
                 it -> !it.kind().equals(IncidentRun.Asked.HELD) && it.path().equals(answer.path()))
-            .map(IncidentRun.Asked::text)
+            .map(IncidentRun.Asked::prompt)
             .findFirst()
-            .orElse(answer.path());
+            .orElse(Text.literal(answer.path()));
     Kind kind =
         !answer.atGate()
             ? Kind.RUN_ANSWERED
             : answer.what().equals(RunView.Answered.DENY) ? Kind.RUN_DENIED : Kind.RUN_APPROVED;
-    boolean plain =
-        List.of(RunView.Answered.APPROVE, RunView.Answered.DENY, RunView.Answered.ANSWER)
-            .contains(answer.what());
-    incident.log(
-        kind,
-        answer.person(),
-        run.id(),
-        Stream.of(plain ? "" : answer.what(), asked, answer.reason())
-            .filter(it -> !it.isEmpty())
-            .collect(Collectors.joining(" · ")));
+    Text text =
+        Text.join(
+            " · ",
+            Stream.of(order(answer.what()), asked, Text.literal(answer.reason()))
+                .filter(it -> !it.isEmpty())
+                .toList());
+    incident.log(kind, answer.person(), run.id(), text.english(), text);
+  }
+
+  /** Empty where the kind of the entry says it. In English it is the command's own name. */
+  private static Text order(String what) {
+    return switch (what) {
+      case RunView.Answered.APPROVE, RunView.Answered.DENY, RunView.Answered.ANSWER -> Text.EMPTY;
+      case "retry" -> Text.beside(what, Text.of("incident.order.retry"));
+      case "skip" -> Text.beside(what, Text.of("incident.order.skip"));
+      case "done" -> Text.beside(what, Text.of("incident.order.done"));
+      case "undo" -> Text.beside(what, Text.of("incident.order.undo"));
+      case "abort" -> Text.beside(what, Text.of("incident.order.abort"));
+      case "pass" -> Text.beside(what, Text.of("incident.order.pass"));
+      default -> Text.literal(what);
+    };
   }
 
   private Stream<Happened> changes(IncidentRun before, IncidentRun run) {
@@ -171,7 +184,8 @@ final class JoinedRuns {
                                 : Kind.RUN_ASKS,
                             "",
                             run.id(),
-                            it.text())));
+                            it.text(),
+                            it.prompt())));
   }
 
   private void bound() {

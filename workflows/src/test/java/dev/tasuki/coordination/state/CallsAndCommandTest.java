@@ -31,6 +31,7 @@ import dev.tasuki.incident.IncidentPhase;
 import dev.tasuki.incident.IncidentView.OpenCall;
 import dev.tasuki.incident.rule.CallWay;
 import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Person;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -187,7 +188,8 @@ final class CallsAndCommandTest {
         .machine()
         .told(
             night.machine().unsent(CallWay.PHONE).orElseThrow(),
-            new IncidentTold(List.of("taro"), List.of("hanako has no phone"), Optional.of("taro")),
+            new IncidentTold(
+                List.of("taro"), List.of(Text.literal("hanako has no phone")), Optional.of("taro")),
             night.now);
     assertThat(night.commander()).isEqualTo("taro");
     assertThat(night.view().calls()).isEmpty();
@@ -331,7 +333,8 @@ final class CallsAndCommandTest {
     IncidentNotice first = machine.unsent(CallWay.PAGER).orElseThrow();
     machine.told(
         first,
-        new IncidentTold(List.of(), List.of("@dba is throttled"), Optional.empty(), true),
+        new IncidentTold(
+            List.of(), List.of("@dba is throttled"), Optional.empty(), true, List.of()),
         incident.now);
     assertThat(incident.log()).anyMatch(line -> line.contains("@dba is throttled"));
     incident.down.clear();

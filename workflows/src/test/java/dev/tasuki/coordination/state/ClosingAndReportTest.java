@@ -32,6 +32,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.rule.IncidentSeverity;
 import dev.tasuki.json.Json;
+import dev.tasuki.message.Text;
 import dev.tasuki.run.RunState;
 import dev.tasuki.run.RunView;
 import dev.tasuki.run.UndoState;
@@ -70,7 +71,9 @@ final class ClosingAndReportTest {
         waits,
         List.of(changes),
         answers,
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Text.EMPTY);
   }
 
   private static IncidentRun ended(RunView.Change... changes) {
@@ -96,7 +99,8 @@ final class ClosingAndReportTest {
   @Test
   void whatARunSaysStandsInTheLogOnceAndInOrder() {
     IncidentRun.Asked gate =
-        new IncidentRun.Asked("gate", "drain", 1, "sha256:1", "Drain n1?", List.of("@sre"), START);
+        new IncidentRun.Asked(
+            "gate", "drain", 1, "sha256:1", "Drain n1?", List.of("@sre"), START, Text.EMPTY);
     RunView.Answered yes =
         new RunView.Answered(
             "drain", 1, "approve", "hanako", START.plusSeconds(1), "go", new TreeMap<>(), true);
@@ -318,9 +322,9 @@ final class ClosingAndReportTest {
   @Test
   void everyKindOfEntryHasItsWordsInBothLanguages() {
     for (IncidentEntry.Kind kind : IncidentEntry.Kind.values()) {
-      IncidentEntry entry = new IncidentEntry(1, START, kind, "taro", "resolved", "");
-      assertThat(IncidentWords.entry(entry, Locale.JAPANESE))
-          .isNotEqualTo(IncidentWords.entry(entry, Locale.ENGLISH));
+      IncidentEntry entry = new IncidentEntry(1, START, kind, "taro", "resolved", "", Text.EMPTY);
+      assertThat(IncidentWords.entry(entry, List.of(), Locale.JAPANESE))
+          .isNotEqualTo(IncidentWords.entry(entry, List.of(), Locale.ENGLISH));
     }
   }
 }

@@ -192,6 +192,8 @@ public final class PlayedIncident {
   }
 
   List<String> log() {
-    return view().log().stream().map(entry -> IncidentWords.entry(entry, Locale.ENGLISH)).toList();
+    return view().log().stream()
+        .map(entry -> IncidentWords.entry(entry, List.of(), Locale.ENGLISH))
+        .toList();
   }
 }

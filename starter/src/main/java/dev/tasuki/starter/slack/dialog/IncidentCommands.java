@@ -28,7 +28,6 @@ import dev.tasuki.incident.IncidentPhase;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.message.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -229,7 +228,7 @@ final class IncidentCommands {
                     it.cause() == IncidentView.Cause.DEBT
                         || it.cause() == IncidentView.Cause.LEFTOVER),
         IncidentView.Obstacle::id,
-        it -> it.id() + ": " + Sentences.in(it.text(), at.asked().language()));
+        it -> it.id() + ": " + it.text());
   }
 
   static SequencedMap<String, String> plain(List<String> values) {
