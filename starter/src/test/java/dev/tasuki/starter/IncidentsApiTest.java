@@ -181,7 +181,7 @@ final class IncidentsApiTest {
     refused(
         say(ALICE, id, "{'type':'todo','what':'x','owner':'erin','due':'soon'}"),
         400,
-        "with a zone");
+        "with its zone");
     refused(say(ALICE, id, "{'type':'hand-over','to':'nobody','situation':'x'}"), 422, "erin");
     refused(say(ERIN, id, "{'type':'take'}"), 409, "TSK351");
     refused(starter.get(INCIDENTS + "/INC-1999-0001", ALICE), 404, "TSK350");

@@ -1098,6 +1098,7 @@ components:
         changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
         answers: { type: array, items: { type: object } }
         evidence: { type: array, items: { type: object } }
+        nowText: { $ref: "#/components/schemas/Text" }
     IncidentTodo:
       type: object
       properties:
@@ -1139,6 +1140,7 @@ components:
         by: { type: string }
         subject: { type: string }
         text: { type: string }
+        detail: { $ref: "#/components/schemas/Text" }
     ScheduleSummary:
       type: object
       required: [id, runbook, target, start, cron, zone, state, note, skipped, missed]
