@@ -11,16 +11,23 @@ import java.util.stream.Stream;
  */
 final class RunbookDiagram {
   private final StringBuilder text = new StringBuilder("flowchart TD\n");
+  private final PageLanguage language;
   private int nodes;
 
   /** An arrow that has no end yet. */
   private record Arrow(String from, String label) {}
 
-  static String of(List<PlannedStep> steps) {
-    RunbookDiagram diagram = new RunbookDiagram();
-    List<Arrow> open = diagram.draw(steps, diagram.node("([%s])", "Read the state", List.of()));
+  private RunbookDiagram(PageLanguage language) {
+    this.language = language;
+  }
+
+  static String of(List<PlannedStep> steps, PageLanguage language) {
+    RunbookDiagram diagram = new RunbookDiagram(language);
+    List<Arrow> open =
+        diagram.draw(
+            steps, diagram.node("([%s])", language.say("Read the state", "状態を確認"), List.of()));
     if (!open.isEmpty()) {
-      diagram.node("([%s])", "done", open);
+      diagram.node("([%s])", language.say("done", "完了"), open);
     }
     return diagram.text.toString();
   }
@@ -70,7 +77,7 @@ final class RunbookDiagram {
     String name = RunbookPage.name(step);
     List<Arrow> open = step.when().map(when -> labelled(from, condition(when))).orElse(from);
     if (step.gate().isPresent()) {
-      open = labelled(node("{{%s}}", step.gate().get(), open), "approved");
+      open = labelled(node("{{%s}}", step.gate().get(), open), language.say("approved", "承認"));
     }
     return switch (step.kind()) {
       case ACTION, RUN ->
@@ -81,18 +88,26 @@ final class RunbookDiagram {
         yield List.of();
       }
       case CHOOSE ->
-          choice(tree, node("{%s}", step.title().isEmpty() ? "Which case?" : name, open));
-      case LOOP -> draw(inside(tree), labelled(open, "each " + step.words().getFirst()));
-      case FINALLY -> draw(inside(tree), labelled(open, "also after a failure"));
+          choice(
+              tree,
+              node(
+                  "{%s}",
+                  step.title().isEmpty() ? language.say("Which case?", "どの場合か") : name, open));
+      case LOOP ->
+          draw(
+              inside(tree),
+              labelled(open, language.say("each %s", "%s ごと").formatted(step.words().getFirst())));
+      case FINALLY ->
+          draw(inside(tree), labelled(open, language.say("also after a failure", "失敗した場合も実行")));
       default -> draw(inside(tree), open);
     };
   }
 
   /** As it is written, without what only says where a value comes from. */
-  private static String condition(String when) {
-    return "if "
+  private String condition(String when) {
+    return language.say("if ", "条件: ")
         + when.strip()
-            .replace("run.mode == \"diagnose\"", "diagnosing")
+            .replace("run.mode == \"diagnose\"", language.say("diagnosing", "診断モード"))
             .replaceAll("\\b(steps|vars|params)\\.", "")
             .replace("&&", "and")
             .replace("||", "or")
@@ -114,7 +129,7 @@ final class RunbookDiagram {
         default -> lastly = branch;
       }
     }
-    open.addAll(draw(otherwise, labelled(fork, "otherwise")));
+    open.addAll(draw(otherwise, labelled(fork, language.say("otherwise", "それ以外"))));
     return draw(lastly, open);
   }
 
@@ -140,11 +155,15 @@ final class RunbookDiagram {
     return List.of(new Arrow(id, ""));
   }
 
-  private static String quoted(String words, int longest) {
+  private String quoted(String words, int longest) {
     String line =
         words
             .replaceAll("\\s+", " ")
             .replaceFirst("^(?=.{%1$d})(.{40,%1$d}) .{15,}$".formatted(longest), "$1 …");
+    if (language == PageLanguage.JAPANESE) {
+      // Japanese has few spaces to cut at, so the label ends with a sentence.
+      line = line.replaceFirst("^(?=.{60})(.{10,}?[。？]).{15,}$", "$1 …");
+    }
     return '"'
         + line.replaceAll("[\"`]", "'")
             .replace("<", "#lt;")

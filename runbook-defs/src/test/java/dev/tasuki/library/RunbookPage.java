@@ -7,6 +7,8 @@ import dev.tasuki.definition.ParameterType;
 import dev.tasuki.definition.RunbookDefinition;
 import dev.tasuki.definition.Template;
 import dev.tasuki.expression.TemplateText;
+import dev.tasuki.message.Sentences;
+import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.plan.PlannedStep;
 import dev.tasuki.plan.PlannedStep.Kind;
 import dev.tasuki.plan.PlannedSteps;
@@ -31,67 +33,98 @@ final class RunbookPage {
   static final String GENERATED =
       "<!-- Written by RunbookPagesTest with -Dtasuki.write-docs=true. -->\n";
 
-  private RunbookPage() {}
+  private final PageLanguage language;
 
-  static String of(CheckedRunbook runbook) {
-    RunbookDefinition it = runbook.definition();
-    RunbookDefinition japanese = runbook.definition("ja");
-    List<PlannedStep> steps = PlannedSteps.of(runbook.pin(), RunbookPage::shown);
+  RunbookPage(PageLanguage language) {
+    this.language = language;
+  }
+
+  String of(CheckedRunbook runbook) {
+    PinnedRunbook pinned = runbook.pin(language.code());
+    RunbookDefinition it = pinned.definition();
+    List<PlannedStep> steps = PlannedSteps.of(pinned, RunbookPage::shown);
     List<String> premise = it.premise().stream().map(use -> use.guard()).toList();
-    return GENERATED
-        + """
+    String page =
+        GENERATED
+            + introduction(it)
+            + table(
+                language.say("Parameters", "パラメーター"),
+                language.say("name | type | default | meaning", "名前 | 型 | 既定値 | 説明"),
+                it.parameters().stream().map(this::parameter))
+            + table(
+                language.say("What starts it", "トリガー"),
+                language.say("source | condition | starts at most", "ソース | 条件 | 自動で開始する範囲"),
+                it.triggers().stream()
+                    .map(
+                        one ->
+                            List.of(
+                                one.source(),
+                                "`" + one.when().text().strip() + "`",
+                                one.start().word())))
+            + table(
+                language.say("What must hold", "前提条件とガード"),
+                language.say("guard | kind | condition", "ガード | 種類 | 条件"),
+                pinned.guards().values().stream()
+                    .map(
+                        guard ->
+                            List.of(
+                                "`" + guard.id() + "`",
+                                premise.contains(guard.id())
+                                    ? language.say("premise", "前提条件")
+                                    : language.say("guard", "ガード"),
+                                shown(new Template(guard.title())))))
+            + table(
+                language.say("When it refuses or is held", "実行を拒否または保留する場合"),
+                language.say("what it says", "メッセージ"),
+                steps.stream()
+                    .filter(step -> step.kind() == Kind.ASSERT)
+                    .map(step -> List.of(step.words().get(1))))
+            + table(
+                language.say("What it asks", "承認依頼とフォーム"),
+                language.say("kind | text", "種類 | 内容"),
+                steps.stream().flatMap(this::question))
+            + table(
+                language.say("What it changes", "変更内容"),
+                language.say("change | action | risk | undo", "変更 | アクション | リスク | 切り戻し"),
+                changed(steps).stream())
+            + table(
+                language.say("What it needs", "必要な権限"),
+                language.say("of | rights", "対象 | 権限"),
+                rights(runbook))
+            + "\n## %s\n\n```mermaid\n".formatted(language.say("Flow", "フロー"))
+            + RunbookDiagram.of(steps, language)
+            + "```\n";
+    // YAML folds lines with a space, which Japanese does not have after punctuation.
+    return page.replaceAll("(?<=[。、？]) (?!\\|)", "");
+  }
+
+  private String introduction(RunbookDefinition it) {
+    return language
+        .say(
+            """
         # %1$s: %2$s
+
+        [All runbooks](README.md) · [日本語](%1$s.ja.md)
 
         %3$s
 
-        **%4$s** %5$s
+        Target: %4$s. [Source](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml). `tasuki describe %1$s` lists every step.
+        """,
+            """
+        # %1$s: %2$s
 
-        Target: %6$s. [Source](../../runbook-defs/library/%7$s/%1$s/%1$s.yaml). `tasuki describe %1$s` lists every step.
-        """
-            .formatted(
-                it.id(),
-                it.title(),
-                it.summary().orElseThrow(),
-                japanese.title(),
-                japanese.summary().orElseThrow(),
-                it.target().word(),
-                ShippedFiles.folders().get(it.id()))
-        + table(
-            "Parameters",
-            "name | type | default | meaning",
-            it.parameters().stream().map(RunbookPage::parameter))
-        + table(
-            "What starts it",
-            "source | condition | starts at most",
-            it.triggers().stream()
-                .map(
-                    one ->
-                        List.of(
-                            one.source(),
-                            "`" + one.when().text().strip() + "`",
-                            one.start().word())))
-        + table(
-            "What must hold",
-            "guard | kind | condition",
-            runbook.pin().guards().values().stream()
-                .map(
-                    guard ->
-                        List.of(
-                            "`" + guard.id() + "`",
-                            premise.contains(guard.id()) ? "premise" : "guard",
-                            shown(new Template(guard.title())))))
-        + table(
-            "When it refuses or is held",
-            "what it says",
-            steps.stream()
-                .filter(step -> step.kind() == Kind.ASSERT)
-                .map(step -> List.of(step.words().get(1))))
-        + table("What it asks", "kind | text", steps.stream().flatMap(RunbookPage::question))
-        + table("What it changes", "change | action | risk | undo", changed(steps).stream())
-        + table("What it needs", "of | rights", rights(runbook))
-        + "\n## Its way\n\n```mermaid\n"
-        + RunbookDiagram.of(steps)
-        + "```\n";
+        [ランブック一覧](README.ja.md) · [English](%1$s.md)
+
+        %3$s
+
+        対象: %4$s。[ソース](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml)。全ステップは `tasuki describe %1$s` で確認できます。
+        """)
+        .formatted(
+            it.id(),
+            it.title(),
+            it.summary().orElseThrow(),
+            it.target().word(),
+            ShippedFiles.folders().get(it.id()));
   }
 
   /** Nothing without rows. */
@@ -129,7 +162,7 @@ final class RunbookPage {
       return shown(counted.group(1)) + " " + several;
     }
     return code.matches("[\\w.]+")
-        ? code.replaceFirst("(\\.inWords|InWords)?\\.en$", "")
+        ? code.replaceFirst("(\\.inWords|InWords)?\\.(en|ja)$", "")
             .replaceFirst("(?<!^params|^vars)\\.name$", "")
             .replaceFirst(".*\\.", "")
             .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
@@ -150,7 +183,7 @@ final class RunbookPage {
         + step.calls().map(call -> " " + call).orElse("");
   }
 
-  private static List<String> parameter(Parameter it) {
+  private List<String> parameter(Parameter it) {
     String preset =
         it.defaultValue()
             .map(
@@ -160,17 +193,20 @@ final class RunbookPage {
                         : value.toString())
             .filter(value -> !value.isEmpty())
             .map(value -> "`" + value + "`")
-            .orElse(it.required() ? "required" : "none");
+            .orElse(it.required() ? language.say("required", "必須") : language.say("none", "なし"));
     return List.of("`" + it.name() + "`", it.type().word(), preset, it.description().orElse(""));
   }
 
-  private static Stream<List<String>> question(PlannedStep step) {
+  private Stream<List<String>> question(PlannedStep step) {
     return step.kind() == Kind.ASK
-        ? Stream.of(List.of("form for " + step.words().get(0), step.words().get(1)))
-        : step.gate().map(gate -> List.of("approval", gate)).stream();
+        ? Stream.of(
+            List.of(
+                language.say("form for %s", "フォーム（回答者: %s）").formatted(step.words().get(0)),
+                step.words().get(1)))
+        : step.gate().map(gate -> List.of(language.say("approval", "承認"), gate)).stream();
   }
 
-  private static List<List<String>> changed(List<PlannedStep> steps) {
+  private List<List<String>> changed(List<PlannedStep> steps) {
     List<List<String>> rows = new ArrayList<>();
     for (List<PlannedStep> tree : RunbookDiagram.trees(steps)) {
       PlannedStep step = tree.getFirst();
@@ -188,7 +224,7 @@ final class RunbookPage {
                 step.risk().orElseThrow(),
                 step.undo()
                     .map(undo -> undo.isEmpty() ? own : "`" + undo + "`")
-                    .orElseGet(() -> "None. " + step.noUndo().orElseThrow())));
+                    .orElseGet(() -> language.say("None. ", "なし。") + whyNoUndo(step))));
       }
       if (step.kind() != Kind.UNDO) {
         rows.addAll(changed(inside));
@@ -197,7 +233,12 @@ final class RunbookPage {
     return rows;
   }
 
-  private static Stream<List<String>> rights(CheckedRunbook runbook) {
+  /** The runbook's own reasons are translated already; those of the catalogue are not. */
+  private String whyNoUndo(PlannedStep step) {
+    return Sentences.in(step.noUndo().orElseThrow(), Locale.of(language.code()));
+  }
+
+  private Stream<List<String>> rights(CheckedRunbook runbook) {
     Map<String, SortedSet<String>> rights = new TreeMap<>();
     runbook.calls().stream()
         .flatMap(call -> call.permissions().stream())
@@ -212,7 +253,7 @@ final class RunbookPage {
                           List.of(iam.action().replaceFirst(".*:", "")));
                   case Permission.SlackScope slack -> Map.entry("Slack", List.of(slack.scope()));
                   case Permission.Integration other ->
-                      Map.entry("other systems", List.of(other.what()));
+                      Map.entry(language.say("other systems", "外部システム"), List.of(other.what()));
                 })
         .forEach(
             right ->

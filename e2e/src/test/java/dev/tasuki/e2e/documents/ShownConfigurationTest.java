@@ -112,13 +112,15 @@ final class ShownConfigurationTest {
         .containsExactly("evidence", "runbooks");
   }
 
+  /** A Japanese page has the same blocks as its English one. */
   private static List<Block> blocksOfAllPages() throws IOException {
     return Stream.of(
             MarkdownPage.below(MarkdownPage.CHECKOUT, "docs"),
             MarkdownPage.below(MarkdownPage.CHECKOUT, "deploy"),
             MarkdownPage.below(MarkdownPage.CHECKOUT, "dist/src"),
-            Stream.of("README.md", "README.ja.md", "SECURITY.md").map(MarkdownPage::of).toList())
+            Stream.of("README.md", "SECURITY.md").map(MarkdownPage::of).toList())
         .flatMap(List::stream)
+        .filter(page -> !page.name().endsWith(".ja.md"))
         .flatMap(page -> page.blocks().stream())
         .toList();
   }
