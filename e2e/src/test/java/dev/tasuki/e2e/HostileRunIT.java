@@ -137,7 +137,7 @@ final class HostileRunIT {
       RunPages page = new RunPages(browser.page(), care.sandbox().temporalPage(run));
       page.open();
       page.metadata();
-      assertThat(page.awaitCurrent("Question: Clean it?"))
+      assertThat(page.awaitCurrent("Approval request: Clean it?"))
           .contains("<script>alert(1)</script><img src=x onerror=alert(2)>");
       assertThat(page.elements("img, script, [href*=javascript], h1, h2, h3")).isZero();
       page.assertNoErrors();

@@ -84,7 +84,7 @@ final class WebUiIT {
     RunPages page = new RunPages(browser.page(), runs.page(run.id()));
     page.open();
     page.metadata();
-    assertThat(page.awaitCurrent("Question: Drain " + run.node()))
+    assertThat(page.awaitCurrent("Approval request: Drain " + run.node()))
         .contains("waiting · Replace a node", "Wrong: KubeNodeNotReady: Node is not ready.")
         .contains("Changed so far: nothing", "disruptive · revision 1")
         .contains("If approved, it does", "kubernetes.drain-node", "evicts", "undo: ")
@@ -121,7 +121,7 @@ final class WebUiIT {
     RunPages page = new RunPages(browser.page(), runs.page(run.id()));
     page.open();
     page.metadata();
-    String shown = page.awaitCurrent("Question: Drain ");
+    String shown = page.awaitCurrent("Approval request: Drain ");
     assertThat(shown).contains("Wrong: KubeNodeNotReady: " + HOSTILE);
     assertThat(page.details()).contains("<img src=x onerror", "[click](javascript");
     assertThat(page.elements("img, script, [href*=evil], [href*=javascript], h1, h2, h3"))
