@@ -28,6 +28,7 @@ import dev.tasuki.incident.IncidentOpening;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
@@ -142,9 +143,7 @@ public final class CommandBounds {
 
   private static void link(Link link) {
     if (!LINK_NAME.matcher(link.name()).matches()) {
-      throw wrong(
-          "\"%s\" is not a valid link name; write one such as \"war-room\""
-              .formatted(shown(link.name())));
+      throw wrong(Text.of("incident.link-name", shown(link.name())));
     }
     name("address", link.address(), ADDRESS);
   }
@@ -152,8 +151,8 @@ public final class CommandBounds {
   private static void field(Field field, Instant now) {
     if (!IncidentView.FIELDS.contains(field.name())) {
       throw wrong(
-          "the report has no field \"%s\"; expected one of: %s"
-              .formatted(shown(field.name()), String.join(", ", IncidentView.FIELDS)));
+          Text.of(
+              "incident.no-field", shown(field.name()), String.join(", ", IncidentView.FIELDS)));
     }
     said(field.name(), field.text(), TEXT);
     time(field).ifPresent(at -> past(field.name(), at, now));
@@ -167,29 +166,26 @@ public final class CommandBounds {
     try {
       return Optional.of(OffsetDateTime.parse(field.text().strip()).toInstant());
     } catch (DateTimeParseException e) {
-      throw wrong(
-          "\"%s\" is not a time with a zone; write one such as \"2026-11-22T03:05+09:00\""
-              .formatted(shown(field.text())));
+      throw wrong(Text.of("incident.no-time", shown(field.text())));
     }
   }
 
   private static void past(String name, Instant at, Instant now) {
     moment(name, at);
     if (at.isAfter(now.plus(CLOCKS))) {
-      throw wrong("\"%s\" is %s, which lies in the future; check its zone".formatted(name, at));
+      throw wrong(Text.of("incident.future", name, at));
     }
   }
 
   private static void moment(String name, Instant at) {
     if (at.isBefore(FIRST) || at.isAfter(LAST)) {
-      throw wrong("\"%s\" is %s; check its year".formatted(name, at));
+      throw wrong(Text.of("incident.year", name, at));
     }
   }
 
   private static void lines(String name, List<String> lines, int most) {
     if (lines.size() > ITEMS) {
-      throw wrong(
-          "\"%s\" has %d entries; at most %d are kept".formatted(name, lines.size(), ITEMS));
+      throw wrong(Text.of("incident.most-entries", name, lines.size(), ITEMS));
     }
     lines.forEach(line -> name(name, line, most));
   }
@@ -206,24 +202,23 @@ public final class CommandBounds {
 
   private static void needed(String name, String text) {
     if (text.isBlank()) {
-      throw wrong("\"%s\" is empty; write something there".formatted(name));
+      throw wrong(Text.of("incident.empty", name));
     }
   }
 
   private static void line(String name, String text, int most) {
     text(name, text, most);
     if (text.contains("\n")) {
-      throw wrong("\"%s\" has several lines; write one".formatted(name));
+      throw wrong(Text.of("incident.several-lines", name));
     }
   }
 
   private static void text(String name, String text, int most) {
     if (text.length() > most) {
-      throw wrong(
-          "\"%s\" has %d characters; at most %d are kept".formatted(name, text.length(), most));
+      throw wrong(Text.of("incident.most-characters", name, text.length(), most));
     }
     if (UNPRINTABLE.matcher(text.replace("\r\n", "\n")).find()) {
-      throw wrong("\"%s\" has a control character; write plain text".formatted(name));
+      throw wrong(Text.of("incident.control-character", name));
     }
   }
 
@@ -231,7 +226,7 @@ public final class CommandBounds {
     return ShortText.of(JournalEntry.line(text), 60);
   }
 
-  private static RunbookException wrong(String what) {
+  private static RunbookException wrong(Text what) {
     return new RunbookException(RunbookError.USAGE_WRONG, what);
   }
 }

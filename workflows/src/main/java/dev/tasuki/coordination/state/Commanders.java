@@ -8,6 +8,7 @@ import dev.tasuki.incident.IncidentCommand;
 import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentView.Offer;
 import dev.tasuki.incident.IncidentView.Said;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -38,9 +39,8 @@ final class Commanders {
     if (meant.isEmpty() && memory.commander.isPresent() && !back) {
       throw refused(
           mayTake(person)
-              ? "you were asked to take over as commander; use \"take\" to accept"
-              : "you have no page to acknowledge; the commander is \"%s\""
-                  .formatted(incident.commander().getFirst()));
+              ? Text.of("incident.use-take")
+              : Text.of("incident.no-page", incident.commander().getFirst()));
     }
     return () -> acknowledged(person, meant);
   }
@@ -92,19 +92,17 @@ final class Commanders {
 
   Runnable handOver(Person person, IncidentCommand.HandOver offer) {
     if (memory.commander.isEmpty()) {
-      throw refused("nobody has acknowledged yet; use \"acknowledge\" to become the commander");
+      throw refused(Text.of("incident.use-acknowledge"));
     }
     incident.requireCommander(person, false);
     if (offer.to().equals(person.name())) {
       if (memory.offer.isEmpty()) {
-        throw refused("you are already the commander; name another person");
+        throw refused(Text.of("incident.already-commander"));
       }
       return () -> keep(person);
     }
     if (offer.situation().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING,
-          "a hand-over needs the situation; describe the current status");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("incident.no-situation"));
     }
     List<String> to = List.of(offer.to());
     return () -> {
@@ -154,12 +152,10 @@ final class Commanders {
 
   Runnable take(Person person, IncidentCommand.Take take) {
     if (incident.commands(person)) {
-      throw refused("you are already the commander; name another person");
+      throw refused(Text.of("incident.already-commander"));
     }
     if (memory.commander.isPresent() && !mayTake(person)) {
-      throw refused(
-          "you were not asked to take over; \"%s\" has to hand over first"
-              .formatted(incident.commander().getFirst()));
+      throw refused(Text.of("incident.not-offered", incident.commander().getFirst()));
     }
     List<PendingCall> meant = calls.meantFor(person);
     return () -> {
@@ -205,7 +201,7 @@ final class Commanders {
   Runnable deputy(Person person, IncidentCommand.Deputy deputy) {
     incident.requireCommander(person, false);
     if (incident.commander().contains(deputy.person())) {
-      throw refused("you are already the commander; name another person");
+      throw refused(Text.of("incident.already-commander"));
     }
     return () -> {
       memory.deputy = deputy.person();

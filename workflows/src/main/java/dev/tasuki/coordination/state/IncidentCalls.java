@@ -8,6 +8,7 @@ import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentRecord;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.rule.CallWay;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Person;
 import java.time.Duration;
 import java.util.List;
@@ -87,12 +88,10 @@ final class IncidentCalls {
   Runnable ask(Person person, IncidentCommand.Call asked) {
     String only = incident.origin.opening().restrictedTo();
     if (!only.isEmpty() && asked.who().startsWith("@") && !asked.who().equals(only)) {
-      throw IncidentContext.refused(
-          "the incident is restricted to \"%s\"; name only its members".formatted(only));
+      throw IncidentContext.refused(Text.of("incident.members-only", only));
     }
     if (memory.calls.size() >= OPEN_CALLS) {
-      throw IncidentContext.refused(
-          "%d pages are not acknowledged; wait for an acknowledgement first".formatted(OPEN_CALLS));
+      throw IncidentContext.refused(Text.of("incident.pages-open", OPEN_CALLS));
     }
     List<String> to = List.of(asked.who());
     return () -> {

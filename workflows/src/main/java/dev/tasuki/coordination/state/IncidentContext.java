@@ -103,18 +103,16 @@ final class IncidentContext {
         && !deputy
         && !(commander().isEmpty() && IncidentRecord.isHuman(person))) {
       if (commanderIsGone()) {
-        throw refused(
-            "only the commander may do this, and tasuki.yml no longer lets \"%s\" command; use \"take\" to take over"
-                .formatted(commander().getFirst()));
+        throw refused(Text.of("incident.commander-gone", commander().getFirst()));
       }
       throw refused(
           commander().isEmpty()
-              ? "only a person may do this"
-              : "only the commander may do this; ask \"%s\"".formatted(commander().getFirst()));
+              ? Text.of("incident.users-only")
+              : Text.of("incident.commander-only", commander().getFirst()));
     }
   }
 
-  static RunbookException refused(String why) {
+  static RunbookException refused(Text why) {
     return new RunbookException(RunbookError.INCIDENT_REFUSED, why);
   }
 

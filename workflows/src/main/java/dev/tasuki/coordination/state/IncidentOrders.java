@@ -33,6 +33,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentWords;
 import dev.tasuki.json.Json;
 import dev.tasuki.message.ShortList;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -120,10 +121,10 @@ final class IncidentOrders {
             || command instanceof Settle
             || command instanceof Sign;
     if (personal && !IncidentRecord.isHuman(person)) {
-      throw refused("only a person may do this");
+      throw refused(Text.of("incident.users-only"));
     }
     if (command instanceof Found && IncidentRecord.runOf(person.name()).isEmpty()) {
-      throw refused("only a run can report cleanup items; use \"settle\" to resolve one");
+      throw refused(Text.of("incident.runs-only"));
     }
   }
 
@@ -133,7 +134,7 @@ final class IncidentOrders {
       return;
     }
     if (memory.signature.isPresent()) {
-      throw refused("the report is signed; only action items can still be completed");
+      throw refused(Text.of("incident.signed"));
     }
     boolean response =
         command instanceof Acknowledge
@@ -142,13 +143,13 @@ final class IncidentOrders {
             || command instanceof Call
             || command instanceof Close;
     if (memory.closed.isPresent() && response) {
-      throw refused("the incident is closed; open a new one if the problem has returned");
+      throw refused(Text.of("incident.closed"));
     }
   }
 
   private Runnable link(String by, Link link) {
     if (memory.links.size() >= LINKS && !memory.links.containsKey(link.name())) {
-      throw refused("an incident has at most %d links; attach the others".formatted(LINKS));
+      throw refused(Text.of("incident.most-links", LINKS));
     }
     return () -> {
       memory.links.put(link.name(), link.address());
@@ -175,9 +176,7 @@ final class IncidentOrders {
         incident.requireCommander(person, true);
       }
       if (close.reason().isBlank()) {
-        throw new RunbookException(
-            RunbookError.REASON_MISSING,
-            "the incident is not resolved; set that phase, or give a reason such as a false alarm");
+        throw new RunbookException(RunbookError.REASON_MISSING, Text.of("incident.not-resolved"));
       }
     }
     return () -> {
@@ -208,20 +207,18 @@ final class IncidentOrders {
 
   private Runnable sign(Person person, Sign sign) {
     if (memory.closed.isEmpty()) {
-      throw refused("the report is signed after closing; close the incident first");
+      throw refused(Text.of("incident.not-closed"));
     }
     incident.requireCommander(person, true);
     requireNothingOpen(person);
     IncidentView shown = view.get();
     if (!shown.missingFields().isEmpty()) {
-      throw refused(
-          "the report lacks these fields: %s".formatted(String.join(", ", shown.missingFields())));
+      throw refused(Text.of("incident.fields-missing", String.join(", ", shown.missingFields())));
     }
     if (sign.revision() != memory.revision) {
       throw new RunbookException(
           RunbookError.QUESTION_CHANGED,
-          "you read revision %d of the report, and it is at %d; read it again, then sign"
-              .formatted(sign.revision(), memory.revision));
+          Text.of("incident.revision", sign.revision(), memory.revision));
     }
     return () -> {
       memory.signature =

@@ -8,6 +8,7 @@ import dev.tasuki.incident.IncidentView.Cause;
 import dev.tasuki.incident.IncidentView.Obstacle;
 import dev.tasuki.incident.text.Bookkeeping;
 import dev.tasuki.message.ShortText;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -134,12 +135,9 @@ final class LooseEnds {
             .orElseThrow(
                 () ->
                     IncidentContext.refused(
-                        "no failed rollback or cleanup item \"%s\" is open; tasuki incident show lists them"
-                            .formatted(settle.obstacle())));
+                        Text.of("incident.no-cleanup-item", settle.obstacle())));
     if (settle.proof().isBlank()) {
-      throw new RunbookException(
-          RunbookError.PROOF_MISSING,
-          "evidence is required; give a receipt number or a ticket, for example");
+      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("incident.no-evidence"));
     }
     return () -> {
       memory.loose.remove(loose);

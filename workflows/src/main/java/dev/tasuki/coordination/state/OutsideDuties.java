@@ -10,6 +10,7 @@ import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentView.DutyClock;
 import dev.tasuki.incident.rule.IncidentRules;
 import dev.tasuki.incident.rule.ReportingDuty;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -46,8 +47,10 @@ final class OutsideDuties {
     List<ReportingDuty> duties = incident.origin.rules().dutiesOf(aware.trigger());
     if (duties.isEmpty()) {
       throw refused(
-          "no regulatory notification has the trigger \"%s\"; expected one of: %s"
-              .formatted(aware.trigger(), String.join(", ", incident.origin.rules().triggers())));
+          Text.of(
+              "incident.no-trigger",
+              aware.trigger(),
+              String.join(", ", incident.origin.rules().triggers())));
     }
     Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
     List<ReportingDuty> started =
@@ -55,9 +58,7 @@ final class OutsideDuties {
             .filter(duty -> find(duty.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
             .toList();
     if (started.isEmpty()) {
-      throw refused(
-          "the deadlines for \"%s\" have already started; only an earlier time changes them"
-              .formatted(aware.trigger()));
+      throw refused(Text.of("incident.deadlines-started", aware.trigger()));
     }
     return () -> {
       incident.announce(Kind.AWARE, person.name(), aware.trigger(), aware.text());
@@ -83,9 +84,7 @@ final class OutsideDuties {
   Runnable reported(Person person, IncidentCommand.Reported reported) {
     DutyClock clock = unanswered(reported.duty());
     if (reported.proof().isBlank()) {
-      throw new RunbookException(
-          RunbookError.PROOF_MISSING,
-          "evidence is required; give a receipt number or a ticket, for example");
+      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("incident.no-evidence"));
     }
     return () -> answer(clock, person, reported.proof(), false);
   }
@@ -100,12 +99,10 @@ final class OutsideDuties {
     if (incident.gone.containsAll(owner)) {
       incident.requireCommander(person, false);
     } else if (!IncidentContext.isAmong(person, owner)) {
-      throw refused(
-          "only \"%s\" may waive this regulatory notification".formatted(owner.getFirst()));
+      throw refused(Text.of("incident.owner-only", owner.getFirst()));
     }
     if (waive.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "a waiver needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("incident.no-waiver-reason"));
     }
     return () -> answer(clock, person, waive.reason(), true);
   }
@@ -142,11 +139,7 @@ final class OutsideDuties {
   private DutyClock unanswered(String name) {
     return find(name)
         .filter(it -> it.answered().isEmpty())
-        .orElseThrow(
-            () ->
-                refused(
-                    "no regulatory notification \"%s\" is open; tasuki incident show lists them"
-                        .formatted(name)));
+        .orElseThrow(() -> refused(Text.of("incident.no-notification", name)));
   }
 
   private Stream<DutyClock> running() {

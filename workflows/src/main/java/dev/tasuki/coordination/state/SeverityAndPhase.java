@@ -6,6 +6,7 @@ import dev.tasuki.incident.IncidentCommand;
 import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentPhase;
 import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Person;
@@ -30,17 +31,15 @@ final class SeverityAndPhase {
 
   Runnable severity(Person person, IncidentCommand.SetSeverity set) {
     if (set.severity() == memory.severity) {
-      throw refused("the severity is already %s".formatted(memory.severity));
+      throw refused(Text.of("incident.same-severity", memory.severity));
     }
     if (memory.severity.above(set.severity())) {
       if (memory.commander.isEmpty()) {
-        throw refused("nobody has acknowledged yet; use \"acknowledge\" to become the commander");
+        throw refused(Text.of("incident.use-acknowledge"));
       }
       incident.requireCommander(person, false);
       if (set.reason().isBlank()) {
-        throw new RunbookException(
-            RunbookError.REASON_MISSING,
-            "lowering the severity needs a reason; say why in one sentence");
+        throw new RunbookException(RunbookError.REASON_MISSING, Text.of("incident.no-reason"));
       }
     }
     return () -> change(set.severity(), Kind.SEVERITY, person.name(), set.reason());
@@ -71,10 +70,10 @@ final class SeverityAndPhase {
   /** The later phases stop clocks, so they are the commander's word. */
   Runnable phase(Person person, IncidentCommand.SetPhase set) {
     if (set.phase() == IncidentPhase.CLOSED) {
-      throw refused("use \"close\" to close an incident");
+      throw refused(Text.of("incident.use-close"));
     }
     if (set.phase() == memory.phase) {
-      throw refused("the phase is already \"%s\"".formatted(memory.phase.word()));
+      throw refused(Text.of("incident.same-phase", memory.phase.word()));
     }
     if (!set.phase().acute()) {
       incident.requireCommander(person, true);

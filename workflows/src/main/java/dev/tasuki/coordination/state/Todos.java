@@ -7,6 +7,7 @@ import dev.tasuki.incident.IncidentEntry.Kind;
 import dev.tasuki.incident.IncidentNotice;
 import dev.tasuki.incident.IncidentView;
 import dev.tasuki.incident.IncidentView.Prevention;
+import dev.tasuki.message.Text;
 import dev.tasuki.record.Person;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +31,7 @@ final class Todos {
 
   Runnable add(Person person, IncidentCommand.Todo todo) {
     if (memory.prevention.size() >= MOST) {
-      throw refused(
-          "an incident has at most %d action items; track the others in tickets".formatted(MOST));
+      throw refused(Text.of("incident.most-action-items", MOST));
     }
     return () -> {
       int number = memory.prevention.size() + 1;
@@ -51,7 +51,7 @@ final class Todos {
   Runnable ticket(Person person, IncidentCommand.TodoTicket named) {
     Prevention todo = open(named.number());
     if (memory.signature.isPresent() && !todo.ticket().isEmpty()) {
-      throw refused("the report is signed; only action items can still be completed");
+      throw refused(Text.of("incident.signed"));
     }
     return () -> {
       put(todo, named.ticket(), Optional.empty());
@@ -81,11 +81,7 @@ final class Todos {
     return memory.prevention.stream()
         .filter(todo -> todo.number() == number && todo.done().isEmpty())
         .findFirst()
-        .orElseThrow(
-            () ->
-                refused(
-                    "no action item %d is open; tasuki incident show lists them"
-                        .formatted(number)));
+        .orElseThrow(() -> refused(Text.of("incident.no-action-item", number)));
   }
 
   Stream<Deadline> deadlines() {
