@@ -8,12 +8,12 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "abort", description = "Ends a run, whether it is held or not.")
+@Command(name = "abort", description = "Stops a run, whether or not it is held.")
 final class AbortCommand extends HeldStepCommand {
-  @Option(names = "--undo", description = "Takes back first what can be taken back.")
+  @Option(names = "--undo", description = "Rolls back the changes first, where possible.")
   boolean undo;
 
-  @Option(names = "--leave", description = "Touches nothing more and lists what is left.")
+  @Option(names = "--leave", description = "Keeps the changes and lists the cleanup items.")
   boolean leave;
 
   @Override

@@ -22,13 +22,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "alerts",
-    description = "Which alerts came, and what became of them.",
+    description = "Lists received alerts and their outcomes.",
     subcommands = AlertsCommand.Test.class)
 final class AlertsCommand extends ServerCommand {
   @Option(
       names = "--integration",
       paramLabel = "NAME",
-      description = "Only those of this integration.")
+      description = "Only alerts from this integration.")
   Optional<String> integration = Optional.empty();
 
   @Option(
@@ -46,7 +46,7 @@ final class AlertsCommand extends ServerCommand {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "At most so many lines; 50 by default, up to 2000.")
+      description = "Maximum number of lines, up to 2000. Default: 50.")
   int limit = 50;
 
   @Override
@@ -87,12 +87,11 @@ final class AlertsCommand extends ServerCommand {
 
   @Command(
       name = "test",
-      description =
-          "What an alert would start, with what, or why not, trigger by trigger. Starts nothing.")
+      description = "Shows which runbooks an alert would start, and why. Starts nothing.")
   static final class Test extends ConfiguredCommand {
     private static final long MOST_BYTES = 8 * 1024 * 1024;
 
-    @Parameters(paramLabel = "FILE", description = "The body of a post, as its sender writes it.")
+    @Parameters(paramLabel = "FILE", description = "A file with the body of a webhook request.")
     Path post = Path.of("");
 
     @Option(
@@ -102,7 +101,7 @@ final class AlertsCommand extends ServerCommand {
         description = "A source, such as alertmanager or sns, or an integration of tasuki.yml.")
     String source = "";
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Prints JSON.")
     boolean json;
 
     @Override

@@ -11,22 +11,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "answer", description = "Answers a form that a run asks.")
+@Command(name = "answer", description = "Fills in a form that a run is waiting for.")
 final class AnswerCommand extends OneRunCommand {
 
-  @Parameters(index = "1", paramLabel = "STEP", description = "Path of the step that asks.")
+  @Parameters(index = "1", paramLabel = "STEP", description = "Path of the step that has the form.")
   String step = "";
 
   @Parameters(
       index = "2..*",
       arity = "0..*",
       paramLabel = "FIELD=VALUE",
-      description = "A field of the form; lists with commas.")
+      description = "A form field. Separate list items with commas.")
   List<String> fields = List.of();
 
-  @Option(
-      names = "--checked",
-      description = "Says that every item of the checklist, as it is shown, is done.")
+  @Option(names = "--checked", description = "Confirms that every item of the checklist is done.")
   boolean checked;
 
   @Override

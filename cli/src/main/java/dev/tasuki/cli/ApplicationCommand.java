@@ -12,7 +12,10 @@ abstract class ApplicationCommand extends TerminalCommand {
   private static final int INTERRUPTED = 130;
   private static final int TERMINATED = 143;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "tasuki.yml; else TASUKI_CONFIG.")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Path to tasuki.yml. Default: TASUKI_CONFIG.")
   @Nullable Path config;
 
   abstract Program program();

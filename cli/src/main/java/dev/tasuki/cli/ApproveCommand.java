@@ -4,23 +4,24 @@ import dev.tasuki.record.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "approve",
-    description = "Answers an open question with yes: shows it, asks, and sends what was shown.")
+@Command(name = "approve", description = "Shows an approval request and approves it.")
 final class ApproveCommand extends DecisionCommand {
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why; kept with the run.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the run.")
   String reason = "";
 
   @Option(
       names = "--confirm",
       paramLabel = "NAME",
       description =
-          "Name of the target; needed off a terminal where what is approved cannot be taken back.")
+          "Name of the target. Required without a terminal if the change cannot be undone.")
   String confirm = "";
 
   @Option(
       names = "--break-glass",
-      description = "Passes the gate alone, with a reason; another person is paged and reviews it.")
+      description = "Approves alone, with a reason. Another user is paged to review it.")
   boolean breakGlass;
 
   @Override

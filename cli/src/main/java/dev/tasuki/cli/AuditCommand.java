@@ -26,9 +26,13 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "audit",
-    description = "Lists from the journal who started, approved and ordered what.",
+    description = "Lists who started, approved and changed what.",
     subcommands = {AuditVerifyCommand.class, AuditCommand.Head.class})
 final class AuditCommand extends JournalCommand {
+  /** The journal stores this kind as {@link #QUESTION}, and --kind accepts both names. */
+  private static final String APPROVAL_REQUEST = "approval-request";
+
+  private static final String QUESTION = "question";
   private static final List<String> OF_PEOPLE =
       List.of(
           "start",
@@ -46,7 +50,7 @@ final class AuditCommand extends JournalCommand {
       List.of(
           "request",
           "incident",
-          "question",
+          APPROVAL_REQUEST,
           "form",
           "hold",
           "intent",
@@ -69,25 +73,25 @@ final class AuditCommand extends JournalCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "From then on: 30d, 2026-11-01, or 2026-11-01T09:00:00+09:00.")
+      description = "Only entries since then: 30d, 2026-11-01, or 2026-11-01T09:00:00+09:00.")
   Optional<String> since = Optional.empty();
 
-  @Option(names = "--until", paramLabel = "TIME", description = "Before then.")
+  @Option(names = "--until", paramLabel = "TIME", description = "Only entries before then.")
   Optional<String> until = Optional.empty();
 
-  @Option(names = "--person", paramLabel = "NAME", description = "Only what this person did.")
+  @Option(names = "--person", paramLabel = "NAME", description = "Only what this user did.")
   String person = "";
 
   @Option(names = "--target", paramLabel = "NAME", description = "Only on this cluster or account.")
   String target = "";
 
-  @Option(names = "--runbook", paramLabel = "ID", description = "Only of this runbook.")
+  @Option(names = "--runbook", paramLabel = "ID", description = "Only this runbook.")
   String runbook = "";
 
   @Option(
       names = "--run",
       paramLabel = "RUN",
-      description = "Every entry of this run and its children, by its whole id.")
+      description = "All entries of this run and its child runs. Give the full id.")
   String run = "";
 
   @Option(
@@ -95,13 +99,13 @@ final class AuditCommand extends JournalCommand {
       paramLabel = "KIND",
       split = ",",
       description =
-          "Such as decision,break-glass or intent,outcome; or all. Left out: what people did.")
+          "Such as decision,break-glass or intent,outcome; or all. Default: what users did.")
   List<String> kinds = new ArrayList<>();
 
   @Option(
       names = "--output",
       paramLabel = "text|json",
-      description = "text for people (the default), json for programs.")
+      description = "Output format. Default: text.")
   Output output = Output.text;
 
   @Override
@@ -112,7 +116,11 @@ final class AuditCommand extends JournalCommand {
         new JournalSearch(
             since.map(this::moment).orElse(Instant.EPOCH),
             until.map(this::moment).orElse(Instant.MAX),
-            wanted.contains("all") ? List.of() : wanted,
+            wanted.contains("all")
+                ? List.of()
+                : wanted.stream()
+                    .map(kind -> kind.equals(APPROVAL_REQUEST) ? QUESTION : kind)
+                    .toList(),
             person.toLowerCase(Locale.ROOT),
             target,
             runbook,
@@ -127,7 +135,7 @@ final class AuditCommand extends JournalCommand {
   private void refuseWhatFindsNothing(JournalSearch search) {
     List<String> known = Stream.concat(OF_PEOPLE.stream(), OTHER_KINDS.stream()).toList();
     for (String kind : search.kinds()) {
-      if (!known.contains(kind)) {
+      if (!known.contains(kind) && !kind.equals(QUESTION)) {
         throw new CliException(
             ExitCode.WRONG_USAGE, text("audit.kind", kind, String.join(", ", known)));
       }
@@ -153,8 +161,9 @@ final class AuditCommand extends JournalCommand {
                 row.at().truncatedTo(ChronoUnit.SECONDS).atZone(terminal().zone()));
         String about =
             row.run().isEmpty() ? (row.runbook() + " " + row.target()).strip() : row.run();
+        String kind = row.kind().equals(QUESTION) ? APPROVAL_REQUEST : row.kind();
         table.row(
-            Stream.of(at, row.kind(), row.person(), about, row.step(), row.text())
+            Stream.of(at, kind, row.person(), about, row.step(), row.text())
                 .map(JournalEntry::line)
                 .toArray(String[]::new));
       }
@@ -176,7 +185,7 @@ final class AuditCommand extends JournalCommand {
 
   @Command(
       name = "head",
-      description = "Prints the journal's head, to be kept elsewhere for audit verify --pin.")
+      description = "Prints the journal's head. Store it elsewhere for audit verify --pin.")
   static final class Head extends JournalCommand {
     @Override
     ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)

@@ -25,13 +25,13 @@ final class AuditVerifyCommand extends JournalCommand {
   @Option(
       names = "--key",
       paramLabel = "PUBLIC",
-      description = "A public key of the journal; any other signer is then refused. Repeatable.")
+      description = "A public key of the journal. Other signers are rejected. Repeatable.")
   List<String> keys = new ArrayList<>();
 
   @Option(
       names = "--pin",
       paramLabel = "HEAD",
-      description = "A head that was kept elsewhere and has to be in the journal. Repeatable.")
+      description = "A head, stored elsewhere, that the journal must contain. Repeatable.")
   List<String> pins = new ArrayList<>();
 
   @Option(
@@ -44,7 +44,7 @@ final class AuditVerifyCommand extends JournalCommand {
   @Option(
       names = "--output",
       paramLabel = "text|json",
-      description = "text for people (the default), json for programs.")
+      description = "Output format. Default: text.")
   Output output = Output.text;
 
   @Override

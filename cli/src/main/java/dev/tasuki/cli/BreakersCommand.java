@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "breakers",
-    description = "What alerts may not start but only propose, where, why and until when.",
+    description = "Lists open breakers, which stop alerts from starting runs.",
     subcommands = BreakersCommand.Close.class)
 final class BreakersCommand extends ServerCommand {
   @Override
@@ -29,7 +29,7 @@ final class BreakersCommand extends ServerCommand {
         "./" + TerminalText.line(breaker.close()));
   }
 
-  @Command(name = "close", description = "Lets alerts start a runbook again, counted anew.")
+  @Command(name = "close", description = "Lets alerts start a runbook again, and resets the count.")
   static final class Close extends ServerCommand {
     @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
     String runbook = "";
@@ -45,7 +45,7 @@ final class BreakersCommand extends ServerCommand {
         names = "--reason",
         required = true,
         paramLabel = "TEXT",
-        description = "Why; it stands with the breakers.")
+        description = "The reason, recorded with the breaker.")
     String reason = "";
 
     @Override

@@ -37,11 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "bundle",
-    description =
-        "Checks the runbooks of folders and packs them, signed by who reviewed them, into one file"
-            + " for starters; or shows such a file.")
+@Command(name = "bundle", description = "Checks, signs and packs reviewed runbooks into one file.")
 final class BundleCommand extends LibraryCommand {
   @Parameters(arity = "0..*", paramLabel = "FOLDER", description = "Folders of runbooks.")
   List<Path> folders = new ArrayList<>();
@@ -50,20 +46,19 @@ final class BundleCommand extends LibraryCommand {
       names = "--commit",
       paramLabel = "ID",
       description =
-          "What the files are of; the commit of the git checkout that the folders are in, if"
-              + " nothing there is uncommitted, if left out.")
+          "The version of the files. Default: the git commit, if there are no uncommitted changes.")
   Optional<String> commit = Optional.empty();
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "The reviewer's private key, as tasuki keys new --reviewing wrote it.")
+      description = "The reviewer's private key, from tasuki keys new --reviewing.")
   @Nullable Path key;
 
   @Option(
       names = "--key-id",
       paramLabel = "ID",
-      description = "Its id under keys.reviewing in tasuki.yml.")
+      description = "The key's id under keys.reviewing in tasuki.yml.")
   Optional<String> keyId = Optional.empty();
 
   @Option(names = "--out", paramLabel = "FILE", description = "Where to write the bundle.")
@@ -72,7 +67,8 @@ final class BundleCommand extends LibraryCommand {
   @Option(
       names = "--verify",
       paramLabel = "FILE",
-      description = "Shows what this bundle holds, and whether a reviewer of tasuki.yml signed it.")
+      description =
+          "Lists the contents of this bundle, and checks its signature against tasuki.yml.")
   @Nullable Path verify;
 
   /** A bundle for programs. */

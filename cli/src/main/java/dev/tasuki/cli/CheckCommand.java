@@ -30,16 +30,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "check",
-    description = "All that is wrong with runbooks, or with tasuki.yml, at once.")
+@Command(name = "check", description = "Checks runbooks or tasuki.yml and reports every problem.")
 final class CheckCommand extends TerminalCommand {
   private static final String CONFIGURATION = "tasuki.yml";
 
   @Parameters(
       arity = "0..*",
       paramLabel = "PATH",
-      description = "Runbooks, or folders of them; the current folder if left out.")
+      description = "Runbook files or folders. Default: the current folder.")
   List<Path> paths = new ArrayList<>();
 
   @Option(names = "--config", paramLabel = "FILE", description = "Checks this tasuki.yml.")
@@ -48,7 +46,7 @@ final class CheckCommand extends TerminalCommand {
   @Option(
       names = "--output",
       paramLabel = "text|json",
-      description = "Text for people (default) or JSON for programs.")
+      description = "Output format. Default: text.")
   Output output = Output.text;
 
   private final SortedMap<String, SourceText> sources = new TreeMap<>();

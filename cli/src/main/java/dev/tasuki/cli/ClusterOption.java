@@ -7,16 +7,16 @@ import picocli.CommandLine.Option;
 final class ClusterOption {
   @Option(
       names = "--kubernetes",
-      paramLabel = "stand-in|real",
+      paramLabel = "fake|real",
       description =
-          "A stand-in in this process (default), or a real control plane, which the first time is"
-              + " built for some minutes and needs Go.")
-  String kubernetes = "stand-in";
+          "A fake cluster in this process (default), or a real control plane. Building the"
+              + " real one needs Go and takes some minutes the first time.")
+  String kubernetes = "fake";
 
-  /** What the sandbox is told. */
+  /** The arguments for the sandbox. "stand-in" is the former name of "fake". */
   List<String> arguments(TerminalCommand command) {
     return switch (kubernetes) {
-      case "stand-in" -> List.of();
+      case "fake", "stand-in" -> List.of();
       case "real" -> List.of("--real");
       default -> throw command.wrongUsage("cluster.unknown", kubernetes);
     };

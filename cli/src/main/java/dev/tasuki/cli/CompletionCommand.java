@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "completion",
-    description = "Prints a script that completes commands and options in your shell.",
+    description = "Prints a shell completion script.",
     footer = {
       "",
       "~/.bashrc:  source <(tasuki completion bash)",

@@ -11,7 +11,7 @@ abstract class ConfiguredCommand extends TerminalCommand {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "tasuki.yml; else TASUKI_CONFIG, else the one here.")
+      description = "Path to tasuki.yml. Default: TASUKI_CONFIG, then ./tasuki.yml.")
   @Nullable Path config;
 
   /** The file that is meant, absolute; empty where there is none. */

@@ -23,14 +23,14 @@ abstract class DecisionCommand extends OneRunCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "STEP",
-      description = "Path of the gate; may be left out when one question is open to you.")
+      description = "Path of the gate. Optional if you can answer only one approval request.")
   @Nullable String step;
 
   @Option(
       names = "--digest",
       paramLabel = "PREFIX",
       description =
-          "At least 8 digits of the digest of the question that you read; needed off a terminal.")
+          "At least 8 digits of the approval request's digest. Required without a terminal.")
   @Nullable String digest;
 
   abstract Verdict verdict();

@@ -9,9 +9,9 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "demo",
-    description = "The whole system on this machine: one recovery, from the alert to the evidence.")
+    description = "Demonstrates a recovery on this machine, from alert to evidence.")
 final class DemoCommand extends TerminalCommand {
-  @Option(names = "--unattended", description = "Answers the question by itself.")
+  @Option(names = "--unattended", description = "Approves automatically.")
   boolean unattended;
 
   @Option(names = "--keep", description = "Leaves everything running until Ctrl-C.")
@@ -21,7 +21,8 @@ final class DemoCommand extends TerminalCommand {
       names = "--scenario",
       paramLabel = "NAME",
       description =
-          "Another trouble and the runbook that mends it: crashloop, node, db, leaked-key, bad-deploy, volume, cost. list shows all.")
+          "The failure to recover from: crashloop, node, db, leaked-key, bad-deploy, volume or"
+              + " cost. \"list\" shows all scenarios.")
   Optional<String> scenario = Optional.empty();
 
   @Mixin ClusterOption cluster = new ClusterOption();

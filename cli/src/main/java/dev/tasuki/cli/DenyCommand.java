@@ -4,15 +4,13 @@ import dev.tasuki.record.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "deny",
-    description = "Answers an open question with no: shows it, asks, and sends what was shown.")
+@Command(name = "deny", description = "Shows an approval request and denies it.")
 final class DenyCommand extends DecisionCommand {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
       required = true,
-      description = "Why; kept with the run.")
+      description = "The reason, recorded with the run.")
   String reason = "";
 
   @Override

@@ -16,20 +16,20 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "describe",
-    description = "One runbook: what it does, asks, changes and needs, and how it is undone.")
+    description = "Shows a runbook's parameters, steps, permissions and rollback.")
 final class DescribeCommand extends LibraryCommand {
   @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
   String runbook = "";
 
   @Option(
       names = "--manual",
-      description = "As the kubectl and aws lines that a person would type.")
+      description = "Prints the kubectl and aws commands for doing it manually.")
   boolean manual;
 
   @Option(
       names = "-p",
       paramLabel = "NAME=VALUE",
-      description = "A parameter, for --manual; may be given more than once.")
+      description = "A parameter, for --manual. Repeatable.")
   Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "diff",
-    description = "What differs in meaning between two runbooks, by path; 1 if something does.")
+    description = "Compares two runbooks. Exits with 1 if their meaning differs.")
 final class DiffCommand extends LibraryCommand {
   @Parameters(index = "0", paramLabel = "A", description = "A file, or the id of a runbook.")
   String before = "";

@@ -19,21 +19,20 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "doctor",
-    description =
-        "Says of everything that a tasuki.yml names whether it works, and how to mend what does not."
-            + " Changes nothing on any target.")
+    description = {
+      "Checks an installation and says how to fix each problem.",
+      "It checks everything that tasuki.yml names, and changes no target."
+    })
 final class DoctorCommand extends ConfiguredCommand {
   private static final String HEAP = "256m";
 
   @Option(
       names = "--only",
       paramLabel = "worker|starter",
-      description =
-          "What runs on this host, if not both: the other one's files and credentials are not"
-              + " here.")
+      description = "Checks only this program, if the other one runs on a different host.")
   Optional<Side> only = Optional.empty();
 
-  @Option(names = "--json", description = "JSON for programs.")
+  @Option(names = "--json", description = "Prints JSON.")
   boolean json;
 
   /** In small letters, as it is typed. */

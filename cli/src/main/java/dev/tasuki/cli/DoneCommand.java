@@ -11,22 +11,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "done",
-    description =
-        "Says that a held step is done: that it did happen, where nobody knew, or that somebody"
-            + " did it by hand.")
+    description = {
+      "Marks a held step as done.",
+      "Use it if the change did happen, or if you made it manually."
+    })
 final class DoneCommand extends HeldStepCommand {
   @Option(
       names = "--proof",
       paramLabel = "REF",
-      description =
-          "Where it can be seen, such as a ticket or a URL; needed for what was done by hand.")
+      description = "Evidence, such as a ticket or a URL. Required for a manual change.")
   String proof = "";
 
   @Parameters(
       index = "2..*",
       arity = "0..*",
       paramLabel = "FIELD=VALUE",
-      description = "What the step would have answered, as far as later steps read it.")
+      description = "Outputs of the step that later steps need.")
   List<String> fields = List.of();
 
   @Override

@@ -19,31 +19,31 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "evidence",
-    description = "Makes and checks the evidence of a run: one file that stands alone.",
+    description = "Exports and verifies the evidence of a run.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {EvidenceCommand.Export.class, EvidenceCommand.Verify.class})
 final class EvidenceCommand extends CommandGroup {
   @Command(
       name = "export",
       description =
-          "Writes what was asked, decided and done in a run into a ZIP file, and checks it.")
+          "Writes a run's approval requests, decisions and changes to a ZIP file, and verifies it.")
   static final class Export extends JournalCommand {
     @Parameters(
         paramLabel = "RUN",
         descriptionKey = "whole-run",
-        description = "The run's whole id.")
+        description = "The full id of the run.")
     String run = "";
 
     @Option(
         names = "--out",
         paramLabel = "FILE",
-        description = "The new file; named after the run if left out.")
+        description = "The file to create. Default: named after the run.")
     Optional<Path> out = Optional.empty();
 
     @Option(
         names = "--payloads",
         paramLabel = "FOLDER",
-        description = "Where the sealed answers are; else evidence.folder of tasuki.yml.")
+        description = "The folder of sealed outputs. Default: evidence.folder in tasuki.yml.")
     Optional<Path> payloads = Optional.empty();
 
     @Override
@@ -68,26 +68,24 @@ final class EvidenceCommand extends CommandGroup {
     }
   }
 
-  @Command(
-      name = "verify",
-      description = "Checks every part of an evidence bundle. Needs nothing but the file.")
+  @Command(name = "verify", description = "Verifies an evidence bundle. Needs only the file.")
   static final class Verify extends TerminalCommand {
     @Parameters(
         paramLabel = "FILE",
         descriptionKey = "evidence-file",
-        description = "What evidence export wrote.")
+        description = "A file from tasuki evidence export.")
     Path file = Path.of("");
 
     @Option(
         names = "--key",
         paramLabel = "PUBLIC",
-        description = "A public key of the journal; any other signer is then refused. Repeatable.")
+        description = "A public key of the journal. Other signers are rejected. Repeatable.")
     List<String> keys = new ArrayList<>();
 
     @Option(
         names = "--output",
         paramLabel = "text|json",
-        description = "text for people (the default), json for programs.")
+        description = "Output format. Default: text.")
     Output output = Output.text;
 
     @Override

@@ -20,17 +20,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "fmt",
-    description = "Lays runbooks out evenly; comments stay, and nothing changes its meaning.")
+@Command(name = "fmt", description = "Formats runbooks, keeping their comments and meaning.")
 final class FmtCommand extends TerminalCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "PATH",
-      description = "Runbooks, or folders of them; the current folder if left out.")
+      description = "Runbook files or folders. Default: the current folder.")
   List<Path> paths = new ArrayList<>();
 
-  @Option(names = "--check", description = "Changes nothing, and says which files it would change.")
+  @Option(
+      names = "--check",
+      description = "Lists the files that need formatting, without changing them.")
   boolean check;
 
   private final List<Problem> problems = new ArrayList<>();

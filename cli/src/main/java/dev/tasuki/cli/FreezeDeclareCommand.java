@@ -11,30 +11,28 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "declare", description = "Forbids changes in some places until a time.")
+@Command(name = "declare", description = "Declares a change freeze.")
 final class FreezeDeclareCommand extends FreezeOrder {
   @Option(
       names = "--target",
       paramLabel = "T",
-      description = "A cluster or account; as often as needed. Without any place: everywhere.")
+      description =
+          "A cluster or account. Repeatable. With no target or environment, everything is frozen.")
   List<String> targets = new ArrayList<>();
 
-  @Option(
-      names = "--environment",
-      paramLabel = "E",
-      description = "An environment; as often as needed.")
+  @Option(names = "--environment", paramLabel = "E", description = "An environment. Repeatable.")
   List<String> environments = new ArrayList<>();
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "With its zone, such as 2026-11-22T09:00:00Z; left out, until it is lifted.")
+      description = "End time, such as 2026-11-22T09:00:00Z. Default: until it is lifted.")
   @Nullable String until;
 
   @Option(
       names = "--approver",
       paramLabel = "GROUP",
-      description = "A group that may let a held step pass; as often as needed.")
+      description = "A group that may let a held step pass. Repeatable.")
   List<String> approvers = new ArrayList<>();
 
   @Override

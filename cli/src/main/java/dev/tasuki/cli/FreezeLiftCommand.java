@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 
-@Command(name = "lift", description = "Ends a freeze that was declared.")
+@Command(name = "lift", description = "Lifts a declared freeze.")
 final class FreezeLiftCommand extends FreezeOrder {
   @Override
   FreezeRequest order() {

@@ -6,10 +6,13 @@ import picocli.CommandLine.Parameters;
 
 /** Declares a freeze, or lifts one. */
 abstract class FreezeOrder extends ServerCommand {
-  @Parameters(paramLabel = "NAME", description = "Of the freeze, such as db-migration.")
+  @Parameters(paramLabel = "NAME", description = "Name of the freeze, such as db-migration.")
   String name = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why; kept with the freeze.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the freeze.")
   String reason = "";
 
   abstract FreezeRequest order();

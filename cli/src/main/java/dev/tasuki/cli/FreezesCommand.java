@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "freezes",
-    description = "What is paused or frozen, by whom, why and until when.",
+    description = "Lists pauses and change freezes.",
     subcommands = {FreezeDeclareCommand.class, FreezeLiftCommand.class})
 final class FreezesCommand extends ServerCommand {
   @Override

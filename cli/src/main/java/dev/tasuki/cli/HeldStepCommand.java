@@ -19,10 +19,13 @@ abstract class HeldStepCommand extends OneRunCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "STEP",
-      description = "Path of the held step; may be left out where only one is held.")
+      description = "Path of the held step. Optional if only one is held.")
   @Nullable String step;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why; kept with the run.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the run.")
   String reason = "";
 
   abstract WayOn wayOn();

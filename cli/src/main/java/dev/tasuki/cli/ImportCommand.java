@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "import",
-    description = "Drafts a runbook from Markdown or an SSM Automation document: writes ID.yaml.")
+    description = "Drafts a runbook from Markdown or an SSM Automation document.")
 final class ImportCommand extends TerminalCommand {
   private static final String ID = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
   private static final int LONGEST_ID = 63;
@@ -35,33 +35,33 @@ final class ImportCommand extends TerminalCommand {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Markdown with kubectl and aws lines, or an Automation document in YAML or JSON.")
+          "Markdown with kubectl and aws commands, or an Automation document in YAML or JSON.")
   Path file = Path.of("");
 
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "The runbook's id; made of the file's name if left out.")
+      description = "The runbook's id. Default: derived from the file name.")
   Optional<String> named = Optional.empty();
 
   @Option(
       names = "--owner",
       paramLabel = "GROUP",
       description =
-          "Who owns it and does its tasks by hand; the first group of tasuki.yml if left out, else @sre.")
+          "The group that owns it and does its manual tasks. Default: the first group in tasuki.yml, or @sre.")
   Optional<String> owner = Optional.empty();
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
       description =
-          "Of the file, such as windows-1252. UTF-8, UTF-16 and Japanese encodings are recognized.")
+          "The file's encoding, such as windows-1252. UTF-8, UTF-16 and Japanese encodings are detected.")
   Optional<String> encoding = Optional.empty();
 
   @Option(
       names = "--folder",
       paramLabel = "FOLDER",
-      description = "Where to write it; the current folder if left out.")
+      description = "Where to write ID.yaml. Default: the current folder.")
   Path folder = Path.of("");
 
   @Override

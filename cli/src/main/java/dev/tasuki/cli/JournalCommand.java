@@ -21,7 +21,7 @@ abstract class JournalCommand extends ConfiguredCommand {
   @Option(
       names = "--journal",
       paramLabel = "FOLDER",
-      description = "A journal's folder, or a copy; no tasuki.yml is read then.")
+      description = "The folder of a journal or its copy, instead of the one in tasuki.yml.")
   Optional<Path> journal = Optional.empty();
 
   @ParentCommand @Nullable Object parent;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "keys",
-    description = "Makes the keys that starters and reviewers sign with and others check by.",
+    description = "Creates signing and encryption keys.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = KeysCommand.New.class)
 final class KeysCommand extends CommandGroup {
@@ -27,29 +27,29 @@ final class KeysCommand extends CommandGroup {
     @Option(
         names = "--id",
         paramLabel = "ID",
-        description = "The key's id; starter- or reviewer- and today's date if left out.")
+        description = "The key's id. Default: starter- or reviewer-, then today's date.")
     Optional<String> id = Optional.empty();
 
     @Option(
         names = "--file",
         paramLabel = "FILE",
-        description = "Where to write the private key; ID.key if left out.")
+        description = "Where to write the private key. Default: ID.key.")
     Optional<Path> file = Optional.empty();
 
     @Option(
         names = "--reviewing",
-        description = "Makes a reviewer's key, which signs bundles of runbooks (tasuki bundle).")
+        description = "Creates a reviewer's key, which signs runbook bundles (tasuki bundle).")
     boolean reviewing;
 
     @Option(
         names = "--history",
         description =
-            "Makes a key that starters and workers share, to prove and encrypt what Temporal keeps.")
+            "Creates the key with which starters and workers authenticate and encrypt Temporal's data.")
     boolean history;
 
     @Option(
         names = "--journal",
-        description = "Makes a key with which starters and workers sign the journal.")
+        description = "Creates the key with which starters and workers sign the journal.")
     boolean journal;
 
     @Override

@@ -20,14 +20,14 @@ abstract class LibraryCommand extends TerminalCommand {
       names = "--config",
       paramLabel = "FILE",
       description =
-          "tasuki.yml that names folders of runbooks, or a bundle; else TASUKI_CONFIG, else the one"
-              + " here, else only the shipped runbooks.")
+          "The tasuki.yml that names your runbooks. Default: TASUKI_CONFIG, then ./tasuki.yml,"
+              + " then only the shipped runbooks.")
   @Nullable Path config;
 
   @Option(
       names = "--output",
       paramLabel = "text|json",
-      description = "Text for people (default) or JSON for programs.")
+      description = "Output format. Default: text.")
   Output output = Output.text;
 
   /** What can be loaded; files with errors are left out and told on the way. */

@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "locks",
-    description = "Who has which lock, what that run waits for, and who waits for the lock.",
+    description = "Lists locks, and the runs that have them or wait for them.",
     subcommands = LocksCommand.Take.class)
 final class LocksCommand extends ServerCommand {
   @Option(
       names = "--page",
       paramLabel = "N",
-      description = "Which page of 100 locks; 1 by default.")
+      description = "Page number, with 100 locks a page. Default: 1.")
   int page = 1;
 
   @Override
@@ -53,7 +53,7 @@ final class LocksCommand extends ServerCommand {
   @Command(
       name = "take",
       description =
-          "Takes a lock from a run that waits for people; the run that waits next has it then.")
+          "Takes a lock from a run that is waiting for a responder, and gives it to the next run.")
   static final class Take extends ServerCommand {
     @Parameters(paramLabel = "KEY", description = "The lock, such as prod-a/nodes.")
     String key = "";
@@ -62,7 +62,7 @@ final class LocksCommand extends ServerCommand {
         names = "--reason",
         required = true,
         paramLabel = "TEXT",
-        description = "Why; it stands in the run that loses it.")
+        description = "The reason, recorded with the run that loses the lock.")
     String reason = "";
 
     @Override

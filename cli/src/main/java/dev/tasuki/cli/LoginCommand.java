@@ -16,14 +16,12 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "login",
-    description = "Logs in at your OpenID provider, and keeps a session that expires.")
+@Command(name = "login", description = "Logs in with your OpenID provider.")
 final class LoginCommand extends ServerCommand {
   @Option(
       names = "--issuer",
       paramLabel = "NAME",
-      description = "One of api.issuers; needed where people have several.")
+      description = "A name from api.issuers. Required if there are several for users.")
   Optional<String> issuer = Optional.empty();
 
   @Override

@@ -14,12 +14,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "new", description = "Begins a runbook: writes ID.yaml, which checks already.")
+@Command(name = "new", description = "Creates a runbook from a template or a shipped runbook.")
 final class NewCommand extends TerminalCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
-      description = "The runbook's id; with --from, that of the shipped one if left out.")
+      description = "The runbook's id. Default with --from: the id of the shipped runbook.")
   Optional<String> named = Optional.empty();
 
   @Option(
@@ -31,7 +31,7 @@ final class NewCommand extends TerminalCommand {
   @Option(
       names = "--folder",
       paramLabel = "FOLDER",
-      description = "Where to write it; the current folder if left out.")
+      description = "Where to write ID.yaml. Default: the current folder.")
   Path folder = Path.of("");
 
   @Override

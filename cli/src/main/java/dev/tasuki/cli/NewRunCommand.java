@@ -11,15 +11,12 @@ abstract class NewRunCommand extends ServerCommand {
   @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
   String runbook = "";
 
-  @Option(
-      names = "-p",
-      paramLabel = "NAME=VALUE",
-      description = "A parameter; may be given more than once.")
+  @Option(names = "-p", paramLabel = "NAME=VALUE", description = "A parameter. Repeatable.")
   Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(
       names = "--target",
       paramLabel = "NAME",
-      description = "The cluster, account or ring; may be left out where only one fits.")
+      description = "The cluster, account or ring. Optional if only one fits.")
   @Nullable String target;
 }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Parameters;
 
 /** A command about the run that its first parameter names. */
 abstract class OneRunCommand extends ServerCommand {
-  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique beginning of its hash.")
+  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique prefix of its hash.")
   String run = "";
 
   final RunPage page(Api api) {

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "operations",
-    description =
-        "What aws.call can call: the services, their operations, and the fields and risk of each.")
+    description = "Lists the AWS operations of aws.call, with fields and risk.")
 final class OperationsCommand extends TerminalCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "SERVICE", description = "Such as ec2.")
   String service = "";
@@ -34,8 +33,7 @@ final class OperationsCommand extends TerminalCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "OPERATION",
-      description =
-          "Such as ModifyVolume or modify-volume; a part of a name lists all that have it.")
+      description = "Such as ModifyVolume or modify-volume. Part of a name lists all matches.")
   String operation = "";
 
   @Override

@@ -2,9 +2,7 @@ package dev.tasuki.cli;
 
 import picocli.CommandLine.Command;
 
-@Command(
-    name = "pause",
-    description = "Stops a run, all changes on a target, or all changes, until it is resumed.")
+@Command(name = "pause", description = "Pauses a run, all changes on a target, or all changes.")
 final class PauseCommand extends SwitchCommand {
   @Override
   String action() {

@@ -25,25 +25,27 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "permissions",
-    description = "The least that Tasuki has to be allowed for these runbooks; all without names.")
+@Command(name = "permissions", description = "Prints the least privileges that runbooks need.")
 final class PermissionsCommand extends LibraryCommand {
-  @Parameters(arity = "0..*", paramLabel = "RUNBOOK", description = "Ids of runbooks.")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "RUNBOOK",
+      description = "Ids of runbooks. Default: all.")
   List<String> runbooks = new ArrayList<>();
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "list: for people (default). rbac: ClusterRoles for kubectl apply, NAME-read and NAME-change."
-              + " iam: policies by account and identity. cloudformation, terraform: the roles of one account.")
+          "list: plain text (default). rbac: the ClusterRoles NAME-read and NAME-change, for"
+              + " kubectl apply. iam: policies by account and identity. cloudformation, terraform:"
+              + " the roles of one account.")
   Format format = Format.list;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "How the names of the ClusterRoles begin; default tasuki.")
+      description = "Prefix of the ClusterRole names. Default: tasuki.")
   String name = "tasuki";
 
   @Option(

@@ -8,8 +8,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "plan",
-    description =
-        "What a runbook would do and ask, who may answer, and how it is undone; nothing is started.")
+    description = "Shows a run's steps, approvers and rollback. Starts nothing.")
 final class PlanCommand extends NewRunCommand {
 
   @Override

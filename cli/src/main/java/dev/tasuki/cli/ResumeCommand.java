@@ -2,7 +2,9 @@ package dev.tasuki.cli;
 
 import picocli.CommandLine.Command;
 
-@Command(name = "resume", description = "Lets go on what was paused; everything takes two people.")
+@Command(
+    name = "resume",
+    description = "Resumes what was paused. Resuming everything needs two users.")
 final class ResumeCommand extends SwitchCommand {
   @Override
   String action() {

@@ -10,15 +10,17 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "retry",
-    description =
-        "Tries a held step again, also with other inputs. Given the path of an open approval request, asks it again by the current policy.")
+    description = {
+      "Retries a held step, optionally with other inputs.",
+      "Given the path of an open approval request, sends it again under the current policy."
+    })
 final class RetryCommand extends HeldStepCommand {
   @Option(
       names = "--input",
       paramLabel = "NAME=VALUE",
       description =
-          "Runs the step with another value of this input; lists with commas. Under a gate it is"
-              + " asked anew, and you do not decide.")
+          "A new value for an input. Separate list items with commas. A step under a gate"
+              + " needs a new approval, which you cannot give yourself.")
   List<String> inputs = List.of();
 
   @Override

@@ -9,15 +9,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "review",
-    description = "Shows what one person passed alone by break-glass, and reviews it.")
+@Command(name = "review", description = "Shows and reviews a break-glass approval.")
 final class ReviewCommand extends OneRunCommand {
 
   @Option(
       names = "--note",
       paramLabel = "TEXT",
-      description = "What the review came to; without it nothing is reviewed, only shown.")
+      description = "The result of the review. Without it, nothing is recorded.")
   @Nullable String note;
 
   @Override

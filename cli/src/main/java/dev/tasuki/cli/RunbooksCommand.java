@@ -15,8 +15,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "runbooks",
-    description =
-        "The runbooks; with words only those whose texts or alerts have all of them; with a sentence also the five that fit best.")
+    description = {
+      "Lists runbooks, or searches by words, alert or symptom.",
+      "Words must all match. A sentence also finds the five closest runbooks."
+    })
 final class RunbooksCommand extends LibraryCommand {
 
   @Parameters(

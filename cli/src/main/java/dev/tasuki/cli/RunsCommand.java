@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "runs", description = "What is going on, the newest first.")
+@Command(name = "runs", description = "Lists runs, newest first.")
 final class RunsCommand extends ServerCommand {
   @Option(
       names = "--state",
@@ -27,22 +27,22 @@ final class RunsCommand extends ServerCommand {
   @Option(
       names = "--person",
       paramLabel = "P",
-      description = "Only runs that this person asked for, or an integration, such as alert:main.")
+      description = "Only runs requested by this user, or by an integration such as alert:main.")
   @Nullable String person;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Only runs that began then or later: 2h ago, or 2026-12-18T15:00:00+09:00.")
+      description = "Only runs started since then: 2h (ago), or 2026-12-18T15:00:00+09:00.")
   @Nullable String since;
 
-  @Option(
-      names = "--until",
-      paramLabel = "TIME",
-      description = "Only runs that began then or earlier.")
+  @Option(names = "--until", paramLabel = "TIME", description = "Only runs started until then.")
   @Nullable String until;
 
-  @Option(names = "--page", paramLabel = "N", description = "The next 100 runs, and so on; from 1.")
+  @Option(
+      names = "--page",
+      paramLabel = "N",
+      description = "Page number, with 100 runs a page. Default: 1.")
   @Nullable Integer page;
 
   private List<String> query() {

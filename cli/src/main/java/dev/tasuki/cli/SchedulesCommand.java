@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "schedules",
-    description = "What the clock starts, and when next.",
+    description = "Lists schedules and their next start times.",
     subcommands = {
       SchedulesCommand.Plan.class,
       SchedulesCommand.Pause.class,
@@ -44,7 +44,7 @@ final class SchedulesCommand extends ServerCommand {
   @Command(
       name = "plan",
       description =
-          "What a starter with these runbooks and this tasuki.yml would make, change and remove in Temporal. Changes nothing.")
+          "Previews the schedules that a starter would create, update and delete in Temporal.")
   static final class Plan extends ConfiguredCommand {
     @Override
     ExitCode execute() {
@@ -56,14 +56,14 @@ final class SchedulesCommand extends ServerCommand {
 
   /** An order about one schedule. */
   abstract static class OfOne extends ServerCommand {
-    @Parameters(paramLabel = "SCHEDULE", description = "As tasuki schedules lists it.")
+    @Parameters(paramLabel = "SCHEDULE", description = "The name that tasuki schedules lists.")
     String id = "";
 
     @Option(
         names = "--reason",
         required = true,
         paramLabel = "TEXT",
-        description = "Why; it stands with the schedule.")
+        description = "The reason, recorded with the schedule.")
     String reason = "";
 
     final ExitCode send(boolean paused) {
@@ -87,7 +87,9 @@ final class SchedulesCommand extends ServerCommand {
     }
   }
 
-  @Command(name = "readiness", description = "What would not work, as the last night found it.")
+  @Command(
+      name = "readiness",
+      description = "Shows the problems that the last nightly check found.")
   static final class LastNight extends ServerCommand {
     @Override
     ExitCode execute() {

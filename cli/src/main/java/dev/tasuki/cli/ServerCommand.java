@@ -28,21 +28,20 @@ abstract class ServerCommand extends TerminalCommand {
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description = "The starter; else TASUKI_SERVER, else " + DEFAULT_SERVER + ".")
+      description = "The starter. Default: TASUKI_SERVER, then " + DEFAULT_SERVER + ".")
   @Nullable String server;
 
   @Option(
       names = "--credentials",
       paramLabel = "FILE",
       description =
-          "Holds the token, readable by its owner only; else TASUKI_TOKEN, else"
-              + " ~/.config/tasuki/credentials.")
+          "A token file that only its owner can read. Default: TASUKI_TOKEN, then ~/.config/tasuki/credentials.")
   @Nullable Path credentials;
 
   @Option(
       names = "--output",
       paramLabel = "text|json",
-      description = "Text for people (default) or JSON for programs.")
+      description = "Output format. Default: text.")
   Output output = Output.text;
 
   final Api api() {

@@ -22,16 +22,16 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "setup",
-    description =
-        "Prepares what a tasuki.yml needs outside of Tasuki: search attributes in Temporal, a signing"
-            + " key, folders. Adds what is missing, and changes nothing that is there.")
+    description = {
+      "Creates Temporal search attributes, a signing key and folders.",
+      "It adds what tasuki.yml needs, and changes nothing that exists."
+    })
 final class SetupCommand extends ConfiguredCommand {
   private static final String HEAP = "96m";
 
   @Option(
       names = "--print",
-      description =
-          "Only prints the lines that prepare Temporal, for somebody who may run them. Does nothing.")
+      description = "Only prints the commands that prepare Temporal, for its administrator.")
   boolean print;
 
   /** For their owner's sake. */

@@ -3,14 +3,10 @@ package dev.tasuki.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "show",
-    description = "One run: what is wrong, changed so far, now, who is waited for, what to do.")
+@Command(name = "show", description = "Shows a run's state, its changes and what to do next.")
 final class ShowCommand extends OneRunCommand {
 
-  @Option(
-      names = "--watch",
-      description = "Shows it again whenever something changes, until it is over.")
+  @Option(names = "--watch", description = "Shows every update until the run ends.")
   boolean watch;
 
   @Override

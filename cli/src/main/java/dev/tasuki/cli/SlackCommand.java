@@ -15,16 +15,14 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "slack",
-    description = "Sets up the Slack app by which people approve changes.",
+    description = "Sets up the Slack app.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = SlackCommand.Manifest.class)
 final class SlackCommand extends CommandGroup {
 
   @Command(
       name = "manifest",
-      description =
-          "Prints the manifest from which Slack makes the app: its command, its addresses, and no"
-              + " more scopes than Tasuki uses.")
+      description = "Prints the Slack app manifest, with only the scopes that Tasuki uses.")
   static final class Manifest extends TerminalCommand {
     private static final String DOCUMENT = "---\n";
 
@@ -32,26 +30,25 @@ final class SlackCommand extends CommandGroup {
         names = "--config",
         paramLabel = "FILE",
         description =
-            "tasuki.yml, for links.starter and language; else TASUKI_CONFIG, else the one here.")
+            "The tasuki.yml with links.starter and language. Default: TASUKI_CONFIG, then ./tasuki.yml.")
     Optional<Path> config = Optional.empty();
 
     @Option(
         names = "--url",
         paramLabel = "URL",
-        description =
-            "Where Slack reaches the starter, by https; links.starter of tasuki.yml if left out.")
+        description = "The starter's public https address. Default: links.starter in tasuki.yml.")
     Optional<String> url = Optional.empty();
 
     @Option(
         names = "--socket-mode",
         description =
-            "For Socket Mode, which needs no address; the default where tasuki.yml has slack.app-token.")
+            "Uses Socket Mode, which needs no address. The default if tasuki.yml has slack.app-token.")
     boolean socketMode;
 
     @Option(
         names = "--output",
         paramLabel = "text|json",
-        description = "YAML (default) or JSON; Slack takes both.")
+        description = "YAML (default) or JSON. Slack accepts both.")
     Output output = Output.text;
 
     @Override

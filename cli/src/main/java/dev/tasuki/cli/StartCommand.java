@@ -14,9 +14,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "start",
-    description =
-        "Starts a runbook and prints the run's id and links; before it executes it shows the plan and"
-            + " asks.")
+    description = {
+      "Starts a run.",
+      "In execute mode, it first shows the plan and asks for confirmation."
+    })
 final class StartCommand extends NewRunCommand {
   private static final String EXECUTE = "execute";
   private static final List<String> MODES = List.of("diagnose", "dry-run", EXECUTE);
@@ -28,22 +29,27 @@ final class StartCommand extends NewRunCommand {
       description = "dry-run (default), diagnose or execute.")
   String mode = "dry-run";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why; kept with the run.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the run.")
   @Nullable String reason;
 
   @Option(
       names = "--incident",
       paramLabel = "ID",
-      description = "The incident that the run, and each that it starts, belongs to.")
+      description = "The incident that the run and its child runs belong to.")
   @Nullable String incident;
 
-  @Option(names = "--drill", description = "Practice; runbooks can read it.")
+  @Option(names = "--drill", description = "Marks the run as a drill. Runbooks can read this.")
   boolean drill;
 
-  @Option(names = "--watch", description = "Shows the run until it is over.")
+  @Option(names = "--watch", description = "Shows the run until it ends.")
   boolean watch;
 
-  @Option(names = "--yes", description = "Does not ask before it executes; needed off a terminal.")
+  @Option(
+      names = "--yes",
+      description = "Executes without confirmation. Required without a terminal.")
   boolean yes;
 
   @Override

@@ -12,7 +12,7 @@ abstract class SwitchCommand extends ServerCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "RUN",
-      description = "Id of the run, or a unique beginning of its hash.")
+      description = "Id of the run, or a unique prefix of its hash.")
   @Nullable String run;
 
   @Option(
@@ -21,10 +21,15 @@ abstract class SwitchCommand extends ServerCommand {
       description = "Every change on this cluster or account.")
   @Nullable String target;
 
-  @Option(names = "--all", description = "Every change: the kill switch. Two people resume it.")
+  @Option(
+      names = "--all",
+      description = "Every change (the kill switch). Resuming needs two users.")
   boolean all;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why; kept with the switch.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the pause or resume.")
   String reason = "";
 
   abstract String action();

@@ -1,5 +1,8 @@
 package dev.tasuki.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+
 import dev.tasuki.message.Messages;
 import dev.tasuki.message.TerminalLanguage;
 import dev.tasuki.problem.ErrorText;
@@ -33,66 +36,16 @@ import picocli.CommandLine.Spec;
 /** The {@code tasuki} command. */
 @Command(
     name = "tasuki",
-    description = "A durable runbook engine: every runbook is a Temporal workflow.",
+    description = "A runbook engine that resumes safely after any interruption.",
     mixinStandardHelpOptions = true,
     versionProvider = ReleaseVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:done",
-      "1:the answer is no (problems, run failed, refused, denied, aborted)",
+      "0:success",
+      "1:problems found, or the run failed or was refused, denied or aborted",
       "2:wrong usage",
-      "3:cannot reach what it needs"
-    },
-    subcommands = {
-      DemoCommand.class,
-      UpCommand.class,
-      WorkerCommand.class,
-      StarterCommand.class,
-      ToolsCommand.class,
-      SetupCommand.class,
-      DoctorCommand.class,
-      TokenCommand.class,
-      LoginCommand.class,
-      CheckCommand.class,
-      TestCommand.class,
-      FmtCommand.class,
-      NewCommand.class,
-      ImportCommand.class,
-      KeysCommand.class,
-      SlackCommand.class,
-      BundleCommand.class,
-      DiffCommand.class,
-      RunbooksCommand.class,
-      DescribeCommand.class,
-      OperationsCommand.class,
-      PermissionsCommand.class,
-      PlanCommand.class,
-      StartCommand.class,
-      RunsCommand.class,
-      ShowCommand.class,
-      ApproveCommand.class,
-      DenyCommand.class,
-      AnswerCommand.class,
-      ReviewCommand.class,
-      IncidentGroup.class,
-      DrillGroup.class,
-      AuditCommand.class,
-      EvidenceCommand.class,
-      LocksCommand.class,
-      AlertsCommand.class,
-      BreakersCommand.class,
-      RetryCommand.class,
-      SkipCommand.class,
-      DoneCommand.class,
-      UndoCommand.class,
-      AbortCommand.class,
-      PassCommand.class,
-      PauseCommand.class,
-      ResumeCommand.class,
-      FreezesCommand.class,
-      SchedulesCommand.class,
-      CompletionCommand.class
+      "3:a required service cannot be reached"
     })
 public final class Tasuki implements Runnable {
   /** Help in Japanese; in English it stands in the annotations. */
@@ -117,8 +70,7 @@ public final class Tasuki implements Runnable {
   /** Runs one command and gives its exit code. */
   static int run(Terminal terminal, String... arguments) {
     Messages messages = Messages.of(Tasuki.class, terminal.language());
-    CommandLine line =
-        commands(new Tasuki(terminal), new CommandFactory(terminal, messages), arguments);
+    CommandLine line = commands(terminal, messages, arguments);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));
@@ -138,20 +90,24 @@ public final class Tasuki implements Runnable {
     return line.execute(arguments);
   }
 
-  /**
-   * Only the command that is named, if one is: to read the options of all takes longer than most
-   * commands.
-   */
-  private static CommandLine commands(Tasuki root, CommandFactory factory, String[] arguments) {
-    for (Class<?> command : Tasuki.class.getAnnotation(Command.class).subcommands()) {
+  /** Loads only the named command, if there is one: loading all takes longer than most run. */
+  static CommandLine commands(Terminal terminal, Messages messages, String... arguments) {
+    Tasuki root = new Tasuki(terminal);
+    CommandFactory factory = new CommandFactory(terminal, messages);
+    for (Class<?> command : HelpSection.allCommands()) {
       if (arguments.length > 0
           && command != CompletionCommand.class
-          && command.getAnnotation(Command.class).name().equals(arguments[0])) {
+          && HelpSection.nameOf(command).equals(arguments[0])) {
         return new CommandLine(CommandSpec.wrapWithoutInspection(root).name("tasuki"), factory)
             .addSubcommand(command);
       }
     }
-    return new CommandLine(root, factory);
+    CommandLine line = new CommandLine(root, factory);
+    HelpSection.allCommands().forEach(line::addSubcommand);
+    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+    line.getHelpSectionMap()
+        .put(SECTION_KEY_COMMAND_LIST, help -> HelpSection.render(help, messages));
+    return line;
   }
 
   /** Without a command: how it is used. */

@@ -12,9 +12,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "test",
-    description =
-        "Runs the tests of runbooks (ID.test.yaml): the real workflow, with time skipped, and targets"
-            + " and people that do what the test says.")
+    description = {
+      "Runs the tests of runbooks (ID.test.yaml).",
+      "The real workflow runs with simulated time, targets and approvers."
+    })
 final class TestCommand extends LibraryCommand {
   private static final int MOST_PERCENT = 100;
 
@@ -22,14 +23,13 @@ final class TestCommand extends LibraryCommand {
       arity = "0..*",
       paramLabel = "PATH",
       description =
-          "Tests, runbooks, folders of them, or ids of shipped runbooks; the current folder if left"
-              + " out.")
+          "Tests, runbooks, folders, or ids of shipped runbooks. Default: the current folder.")
   List<Path> paths = new ArrayList<>();
 
   @Option(
       names = "--case",
       paramLabel = "NAME",
-      description = "Only the case of this name; may be given more than once.")
+      description = "Only the case with this name. Repeatable.")
   List<String> cases = new ArrayList<>();
 
   @Option(
@@ -41,7 +41,8 @@ final class TestCommand extends LibraryCommand {
   @Option(
       names = "--min-coverage",
       paramLabel = "PERCENT",
-      description = "Fails if the cases of a runbook reach less of its steps, branches and undos.")
+      description =
+          "Fails if the tests cover a smaller share of a runbook's steps, branches and undos.")
   int least;
 
   @Option(names = "--watch", description = "Runs again whenever a YAML file changes.")

@@ -21,16 +21,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "token",
-    description = "Makes the tokens by which people and systems show who they are.",
+    description = "Creates API tokens for users and systems.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = TokenCommand.New.class)
 final class TokenCommand extends CommandGroup {
 
   @Command(
       name = "new",
-      description =
-          "Makes a token, and prints the lines for tasuki.yml and how to hand it over. Tasuki keeps"
-              + " no copy.")
+      description = "Creates a token and prints the lines for tasuki.yml. Tasuki keeps no copy.")
   static final class New extends ConfiguredCommand {
     private static final String ALERT = "alert:";
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
@@ -41,21 +39,22 @@ final class TokenCommand extends CommandGroup {
         index = "0",
         paramLabel = "NAME",
         description =
-            "A person under people, api:NAME for a system under api.clients, or alert:NAME for the sender of an integration under alerts.")
+            "A user under \"people\" in tasuki.yml, api:NAME for a system under api.clients, or"
+                + " alert:NAME for an integration under alerts.")
     String name = "";
 
     @Option(
         names = "--expires",
         paramLabel = "DATE",
         description =
-            "From this day on, in UTC, the token is refused, such as 2027-03-31; in 90 days if left"
-                + " out. Not for alert:NAME.")
+            "The day (UTC) on which the token expires, such as 2027-03-31. Default: in 90 days."
+                + " Not for alert:NAME.")
     Optional<String> expires = Optional.empty();
 
     @Option(
         names = "--out",
         paramLabel = "FILE",
-        description = "Writes the token there, readable by you alone, and not onto the screen.")
+        description = "Writes the token to a file that only you can read, instead of printing it.")
     @Nullable Path out;
 
     @Override

@@ -13,23 +13,24 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "up",
-    description =
-        "Runs everything on this machine; with --config only worker and starter, for what that file"
-            + " names.")
+    description = {
+      "Runs Tasuki on this machine.",
+      "Without --config it also runs Temporal and fake targets."
+    })
 final class UpCommand extends TerminalCommand {
-  @Option(names = "--config", paramLabel = "FILE", description = "tasuki.yml.")
+  @Option(names = "--config", paramLabel = "FILE", description = "Path to tasuki.yml.")
   @Nullable Path config;
 
   @Option(
       names = "--temporal",
       paramLabel = "ADDRESS",
-      description = "host:port of Temporal, instead of what the file says.")
+      description = "host:port of Temporal. Overrides tasuki.yml.")
   @Nullable String temporal;
 
   @Option(
       names = "--aws",
       paramLabel = "FILE",
-      description = "A scenario of answers and faults for the stand-in of AWS.")
+      description = "A scenario file with the responses and faults of the fake AWS.")
   @Nullable Path aws;
 
   @Mixin ClusterOption cluster = new ClusterOption();

@@ -29,11 +29,7 @@ final class AuditCommandsTest {
     this.file = folder.resolve("tasuki.yml");
     String said = run("keys", "new", "--journal", "--file", folder.resolve("key").toString()).out;
     Files.writeString(file, said.substring(said.indexOf("\njournal:")) + "  folder: .\n");
-    TasukiConfiguration configuration =
-        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
-    try (Journal journal =
-        Journals.open(
-            "worker", configuration, Secrets.of(Map.of()), InstantSource.fixed(CommandRun.NOW))) {
+    try (Journal journal = open()) {
       for (String at :
           List.of("2026-09-30T23:59:59Z", "2026-10-01T00:00:00Z", "2026-11-01T00:00:00Z")) {
         journal
@@ -44,6 +40,13 @@ final class AuditCommandsTest {
             .join();
       }
     }
+  }
+
+  private Journal open() {
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
+    return Journals.open(
+        "worker", configuration, Secrets.of(Map.of()), InstantSource.fixed(CommandRun.NOW));
   }
 
   private CommandRun run(String... arguments) {
@@ -66,10 +69,24 @@ final class AuditCommandsTest {
 
   @Test
   void aSearchThatCanFindNothingIsRefused() {
-    assertThat(run("audit", "--kind", "start,decisions").err).contains("\"decisions\" is no kind");
+    assertThat(run("audit", "--kind", "start,decisions").err)
+        .contains("\"decisions\" is not a kind");
     assertThat(run("audit", "--since", "2026-10-01", "--until", "2026-10-01").err)
         .contains("write the next day");
     assertThat(run("audit", "--run", "7f3ak29q5d").code).isEqualTo(2);
+  }
+
+  @Test
+  void approvalRequestsAreFoundByTheirNameAndByTheStoredOne() {
+    try (Journal journal = open()) {
+      journal.report(JournalEntry.of("question", CommandRun.NOW, "", "Drain?", Map.of())).join();
+    }
+    assertThat(run("audit", "--kind", "approval-request").out)
+        .contains("approval-request", "Drain?")
+        .isEqualTo(run("audit", "--kind", "question").out);
+    assertThat(run("audit", "--kind", "none").err)
+        .contains("approval-request")
+        .doesNotContain("question");
   }
 
   @Test
@@ -106,11 +123,7 @@ final class AuditCommandsTest {
 
   @Test
   void aBundleOfTwoRunsWithOneIdNamesEachAndIsNotCalledWhole() {
-    TasukiConfiguration configuration =
-        ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
-    try (Journal journal =
-        Journals.open(
-            "worker", configuration, Secrets.of(Map.of()), InstantSource.fixed(CommandRun.NOW))) {
+    try (Journal journal = open()) {
       journal.append(
           List.of(
               ofRun("start", "lost", "01"),

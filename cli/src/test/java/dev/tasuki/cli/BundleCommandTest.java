@@ -81,7 +81,7 @@ class BundleCommandTest {
     assertThat(verified.code).as(verified.err).isZero();
     assertThat(verified.out)
         .contains("  my-runbook.yaml\n")
-        .endsWith("It is as the reviewer reviewer-1 signed it.\n");
+        .endsWith("The bundle is unchanged since the reviewer reviewer-1 signed it.\n");
 
     CommandRun listed = CommandRun.of(Map.of(), "runbooks", "--config", config());
     assertThat(listed.code).as(listed.err).isZero();
@@ -125,7 +125,7 @@ class BundleCommandTest {
   void withoutACommitTheFolderHasToBeACleanCheckout() throws Exception {
     CommandRun none = bundle();
     assertThat(none.code).isEqualTo(1);
-    assertThat(none.err).contains("is in no git checkout with a commit", "--commit ID");
+    assertThat(none.err).contains("is not in a git checkout with a commit", "--commit ID");
 
     git("init", "-q");
     git("add", ".");
@@ -139,13 +139,13 @@ class BundleCommandTest {
         "# changed\n" + Files.readString(runbooks.resolve("my-runbook.yaml")));
     CommandRun changed = bundle();
     assertThat(changed.code).isEqualTo(1);
-    assertThat(changed.err).contains("not committed (M my-runbook.yaml)");
+    assertThat(changed.err).contains("uncommitted changes (M my-runbook.yaml)");
 
     git("rm", "-q", "--cached", "my-runbook.yaml");
     Files.writeString(runbooks.resolve(".gitignore"), "my-runbook.yaml\n");
     git("add", ".gitignore");
     git("commit", "-q", "-m", "Second");
-    assertThat(bundle().err).contains("since git ignores it");
+    assertThat(bundle().err).contains("because git ignores it");
   }
 
   @Test
@@ -172,7 +172,7 @@ class BundleCommandTest {
             "--config",
             config());
     assertThat(packed.code).as(packed.err).isZero();
-    assertThat(packed.err).contains("no starter with this tasuki.yml takes it", "\"r-2\"");
+    assertThat(packed.err).contains("a starter with this tasuki.yml would reject it", "\"r-2\"");
   }
 
   @Test
@@ -180,6 +180,6 @@ class BundleCommandTest {
     assertThat(CommandRun.of(Map.of(), "bundle").code).isEqualTo(2);
     CommandRun both = bundle("--verify", out.toString());
     assertThat(both.code).isEqualTo(2);
-    assertThat(both.err).contains("--verify looks at a bundle and packs none");
+    assertThat(both.err).contains("--verify only inspects a bundle");
   }
 }

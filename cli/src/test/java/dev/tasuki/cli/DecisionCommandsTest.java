@@ -126,6 +126,6 @@ class DecisionCommandsTest {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.DONE));
     CommandRun run = starter.runTyping("yes", "approve", "7f3a");
     assertThat(run.code).isEqualTo(1);
-    assertThat(run.err).contains("asks nothing now; it is done");
+    assertThat(run.err).contains("has no open approval request; it is done");
   }
 }

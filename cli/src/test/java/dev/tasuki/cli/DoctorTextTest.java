@@ -23,18 +23,18 @@ final class DoctorTextTest {
   @Test
   void whatTheConfigurationLeavesOutIsNoReasonForDoubt() {
     assertThat(write(GOOD, Diagnosis.leftOut("slack", "not configured")))
-        .endsWith("All is well.\n");
+        .endsWith("No problems found.\n");
   }
 
   @Test
   void aCheckWithoutAnAnswerIsNotCalledWell() {
     assertThat(write(GOOD, UNKNOWN))
-        .endsWith("Nothing wrong was found, but 1 thing could not be checked.\n");
+        .endsWith("No problems were found, but 1 item could not be checked.\n");
   }
 
   @Test
   void whatIsWrongComesBeforeWhatIsUnknown() {
     assertThat(write(UNKNOWN, Diagnosis.degraded("clusters.a", "lacks rights", "give them")))
-        .endsWith("1 thing is wrong.\n");
+        .endsWith("1 problem found.\n");
   }
 }

@@ -57,7 +57,7 @@ class FileCommandsTest {
     Path other = folder.resolve("other.yaml");
     Files.writeString(other, "# a comment\n" + Files.readString(file));
     assertThat(CommandRun.of(Map.of(), "diff", file.toString(), other.toString()).out)
-        .isEqualTo("The two mean the same.\n");
+        .isEqualTo("The two runbooks are equivalent.\n");
     Files.writeString(other, Files.readString(file).replace("stable: 3m", "stable: 4m"));
     CommandRun diff = CommandRun.of(Map.of(), "diff", file.toString(), other.toString());
     assertThat(diff.code).isEqualTo(1);

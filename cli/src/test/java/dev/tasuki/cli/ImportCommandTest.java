@@ -102,7 +102,7 @@ class ImportCommandTest {
   @Test
   void aFileThatIsThereIsKept() throws IOException {
     Files.writeString(folder.resolve("draft.yaml"), "mine");
-    assertThat(run(SAMPLES.resolve("node.md")).err).contains("is there already");
+    assertThat(run(SAMPLES.resolve("node.md")).err).contains("already exists");
     assertThat(draft()).isEqualTo("mine");
   }
 

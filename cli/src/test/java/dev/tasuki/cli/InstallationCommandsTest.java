@@ -49,7 +49,7 @@ final class InstallationCommandsTest {
                 assertThat(aiko.tokens())
                     .containsExactly(
                         new Token(Json.digestOfText(token.group()), LocalDate.of(2027, 3, 31))));
-    assertThat(run.out).contains("~/.config/tasuki/credentials", "does not know \"aiko\" yet");
+    assertThat(run.out).contains("~/.config/tasuki/credentials", "has no user \"aiko\" yet");
   }
 
   @Test
@@ -67,17 +67,17 @@ final class InstallationCommandsTest {
     CommandRun again =
         CommandRun.of(Map.of(), "token", "new", "alert:main", "--out", file.toString());
     assertThat(again.code).isEqualTo(1);
-    assertThat(again.err).contains("is there already");
+    assertThat(again.err).contains("already exists");
   }
 
   @Test
   void aNameOrDateThatCannotBeIsToldWithWhatCan() {
     assertThat(CommandRun.of(Map.of(), "token", "new", "Aiko S").err).contains("such as \"aiko\"");
     assertThat(CommandRun.of(Map.of(), "token", "new", "aiko", "--expires", "soon").err)
-        .contains("\"soon\" is no date", "2027-03-31");
+        .contains("\"soon\" is not a date", "2027-03-31");
     CommandRun past = CommandRun.of(Map.of(), "token", "new", "aiko", "--expires", "2026-11-22");
     assertThat(past.code).isEqualTo(2);
-    assertThat(past.err).contains("expired on 2026-11-22 already");
+    assertThat(past.err).contains("2026-11-22 has already passed");
   }
 
   @Test

@@ -37,7 +37,7 @@ class JapaneseTest {
   void theHelpOfACommandIsShownInJapanese() {
     CommandRun run = CommandRun.of(JAPANESE, "start", "--help");
     assertThat(run.code).isZero();
-    assertThat(run.out).contains("使い方:").contains("理由。実行とともに残ります。");
+    assertThat(run.out).contains("使い方:").contains("理由。実行の記録に残ります。");
   }
 
   @Test
@@ -75,10 +75,7 @@ class JapaneseTest {
             Locale.JAPANESE,
             ZoneOffset.UTC,
             InstantSource.system());
-    CommandLine line =
-        new CommandLine(
-            new Tasuki(terminal),
-            new CommandFactory(terminal, Messages.of(Tasuki.class, Locale.JAPANESE)));
+    CommandLine line = Tasuki.commands(terminal, Messages.of(Tasuki.class, Locale.JAPANESE));
     return line.setResourceBundle(ResourceBundle.getBundle("dev.tasuki.cli.help", Locale.JAPANESE));
   }
 

@@ -137,8 +137,8 @@ class LocalCommandsTest {
     assertThat(run.out)
         .contains("\nkubectl cordon ip-10-0-1-7\n")
         .contains("\nkubectl drain ip-10-0-1-7 --ignore-daemonsets --delete-emptydir-data=true")
-        .contains("\n# ASK FIRST: Drain ip-10-0-1-7")
-        .contains("\n# to take it back: kubectl uncordon ip-10-0-1-7\n")
+        .contains("\n# GET APPROVAL FIRST: Drain ip-10-0-1-7")
+        .contains("\n# to roll back: kubectl uncordon ip-10-0-1-7\n")
         .contains("aws autoscaling terminate-instance-in-auto-scaling-group");
     assertThat(run.out.lines())
         .allMatch(
@@ -192,13 +192,13 @@ class LocalCommandsTest {
             Map.of(), "describe", "node-replace-pick", "--manual", "--config", config.toString());
     assertThat(run.code).as(run.err).isZero();
     assertThat(run.out)
-        .contains("\n# IN ANY ORDER, also at the same time; go on only when all 2 are done:\n")
+        .contains("\n# IN ANY ORDER, or in parallel; continue only when all 2 are done:\n")
         .contains("\n# ASK @sre-oncall and write down the answer: Which nodes?")
         .contains("\n# FOR EACH node of steps.pick.nodes (3 at most)")
         .contains("\nkubectl cordon '<node>'\n")
         .contains("\n# CHECK AGAIN right before each disruptive command below: guard node-fleet")
-        .contains("\n# GUARD node-fleet: go on with a change only if all of this holds\n")
-        .contains("\n# IN THE END, however it ends, also when you give up:\n")
+        .contains("\n# GUARD node-fleet: make a change only if all of this is true\n")
+        .contains("\n# ALWAYS DO THIS LAST, even if you stop early:\n")
         .doesNotContain("PARAMS")
         .contains("\naws eks list-updates --name ");
   }

@@ -46,9 +46,9 @@ class LocksAndBreakersTest {
         .satisfies(
             lines -> {
               assertThat(lines.get(1))
-                  .contains("prod-a/nodes", "has it", ShownRun.ID, "waits for @sre");
-              assertThat(lines.get(2)).contains("waits, 1", "x:prod-a:1");
-              assertThat(lines.get(3)).contains("waits, 2", "x:prod-a:2");
+                  .contains("prod-a/nodes", "holder", ShownRun.ID, "waits for @sre");
+              assertThat(lines.get(2)).contains("waiting, 1", "x:prod-a:1");
+              assertThat(lines.get(3)).contains("waiting, 2", "x:prod-a:2");
             });
   }
 
@@ -97,7 +97,7 @@ class LocksAndBreakersTest {
               assertThat(lines.get(1))
                   .contains("node-replace", "prod-a", "started 3 times within an hour", "197")
                   .contains("./tasuki breakers close node-replace --target prod-a --reason TEXT");
-              assertThat(lines.get(2)).contains("triggers itself, 3 times", "a person closes it");
+              assertThat(lines.get(2)).contains("triggers itself, 3 times", "closed manually");
             });
   }
 

@@ -74,13 +74,13 @@ class PlanAndStartTest {
     assertThat(run.code).isZero();
     assertThat(run.out)
         .contains("Environment: production, cluster prod-a")
-        .contains("not by who answers the form chosen")
+        .contains("not by the user who answers the form chosen")
         .contains("drain: Evict [kubernetes.drain-node, disruptive]")
         .contains("no undo: They run elsewhere.")
-        .contains("2 approvals, each by another person, of @sre")
-        .contains("one approval of @dba")
-        .contains("if you ask for the run: hanako, taro")
-        .contains("stays open for 1h");
+        .contains("2 approvals, each by a different approver, from @sre")
+        .contains("one approval from @dba")
+        .contains("if you start the run: hanako, taro")
+        .contains("expires after 1h");
     assertThat(starter.requests).extracting(r -> r.line()).containsExactly("POST /api/v1/plans");
     assertThat(starter.bodies("POST").getFirst()).contains("\"node\":\"n1\"");
     assertThat(starter.run("plan", "node-replace", "--output", "json").out)

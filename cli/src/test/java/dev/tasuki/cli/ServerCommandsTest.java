@@ -42,7 +42,7 @@ class ServerCommandsTest {
   @Test
   void aProxysPageIsNoAnswerOfOurs() {
     starter.answer("GET /api/v1/runs", 200, "<html>");
-    assertThat(starter.run("runs").err).contains("is not Tasuki's");
+    assertThat(starter.run("runs").err).contains("is not Tasuki");
     starter.answer("GET /api/v1/runs", 502, "<html>");
     assertThat(starter.run("runs").code).isEqualTo(3);
   }
@@ -99,12 +99,12 @@ class ServerCommandsTest {
     assertThat(starter.run("runs").out.lines().skip(1))
         .satisfiesExactly(
             line -> assertThat(line).endsWith("queued for the lock prod-a/nodes"),
-            line -> assertThat(line).endsWith("waits for an answer of a person"),
-            line -> assertThat(line).endsWith("waits for a time, a condition or an answer"),
+            line -> assertThat(line).endsWith("waiting for an approval or an answer"),
+            line -> assertThat(line).endsWith("waiting for a time, a condition or an answer"),
             line ->
                 assertThat(line)
                     .as("an older starter")
-                    .endsWith("waits for an answer of a person"));
+                    .endsWith("waiting for an approval or an answer"));
   }
 
   @Test

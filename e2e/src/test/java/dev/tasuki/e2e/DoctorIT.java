@@ -75,8 +75,7 @@ final class DoctorIT {
   @Test
   void nothingIsWrongWithTheSandboxsOwnFileThoughItsAwsCannotSimulateRights(Sandbox sandbox) {
     Cli.Said said = doctor(sandbox.configuration());
-    assertThat(said.text())
-        .endsWith("Nothing wrong was found, but 2 things could not be checked.\n");
+    assertThat(said.text()).endsWith("No problems were found, but 2 items could not be checked.\n");
     assertThat(said.code()).isZero();
   }
 

@@ -87,7 +87,7 @@ final class InstallIT {
       unpackAndDescribe();
       makeIdentitiesAndKeys();
       String outsider = makeTokens();
-      assertSeen(6, typeStep(6), "All is well.");
+      assertSeen(6, typeStep(6), "No problems found.");
       machine.type(commands(7).getFirst().replaceAll("(?m)^curl.*$", ""));
       try (ChildProcess worker = machine.service("worker");
           ChildProcess starter = machine.service("starter")) {
@@ -225,9 +225,9 @@ final class InstallIT {
 
     assertThat(early.code()).as(early.text()).isEqualTo(1);
     assertThat(early.text())
-        .containsSubsequence("Works:", "Wrong;", "1 of 2 runbooks, such as release-rollback")
-        .doesNotContain("All is well");
-    assertSeen(12, typeStep(12), "All is well.");
+        .containsSubsequence("Works:", "Problems that", "1 of 2 runbooks, such as release-rollback")
+        .doesNotContain("No problems found");
+    assertSeen(12, typeStep(12), "No problems found.");
   }
 
   /** The page promises these words in this step, and they were printed. */
