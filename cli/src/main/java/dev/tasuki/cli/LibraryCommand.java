@@ -37,7 +37,7 @@ abstract class LibraryCommand extends TerminalCommand {
         configuration
             .map(named -> Library.load(named, StandardCatalogue.get()))
             .orElseGet(() -> Library.load(List.of(), StandardCatalogue.get()));
-    RunbooksCheckup.leftOut(library, terminal().language())
+    RunbooksCheckup.findings(library, terminal().language())
         .forEach(file -> terminal().complain(TerminalText.line(file.line())));
     return library;
   }

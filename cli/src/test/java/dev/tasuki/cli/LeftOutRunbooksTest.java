@@ -20,4 +20,15 @@ class LeftOutRunbooksTest {
     assertThat(run.out).contains("node-replace").doesNotContain("torn");
     assertThat(run.err).contains("TORN.YAML", "left out", "tasuki check");
   }
+
+  @Test
+  void aFileThatSilentlyReplacesAShippedGuardIsNamedToo(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("own.yaml"),
+        "guard: nodes-mostly-ready\nsteps: [{ assert: target.name != '', message: No. }]\n");
+    Path file =
+        Files.writeString(folder.resolve("tasuki.yml"), "runbooks: [.]\nshipped: [node-replace]\n");
+    CommandRun run = CommandRun.of(Map.of(), "runbooks", "--config", file.toString());
+    assertThat(run.err).contains("own.yaml", "these runbooks: node-replace", "replaces: shipped");
+  }
 }
