@@ -2,7 +2,6 @@ package dev.tasuki.cli;
 
 import dev.tasuki.api.LockSummary;
 import dev.tasuki.api.TakeRequest;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.run.TerminalText;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -46,7 +45,7 @@ final class LocksCommand extends ServerCommand {
       how,
       TerminalText.line(run.run()),
       time(run.since()),
-      TerminalText.line(Sentences.in(run.now(), terminal().language()))
+      TerminalText.line(run.nowText().in(terminal().language()))
     };
   }
 

@@ -1,7 +1,6 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.plan.PlannedStep;
 import dev.tasuki.run.TerminalText;
 import java.util.List;
@@ -45,7 +44,7 @@ final class StepText {
                     depth + 1,
                     told(
                         "describe.noundo",
-                        why.isEmpty() ? "-" : Sentences.in(why, texts.language()))));
+                        why.isEmpty() ? "-" : step.noUndoText().in(texts.language()))));
   }
 
   private String first(PlannedStep step) {

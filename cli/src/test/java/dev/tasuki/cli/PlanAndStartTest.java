@@ -52,7 +52,8 @@ class PlanAndStartTest {
                     Optional.of("They run elsewhere."),
                     Optional.empty(),
                     List.of(),
-                    List.of())),
+                    List.of(),
+                    Text.EMPTY)),
             List.of(
                 new PlanAnswer.Question(
                     "drain",

@@ -1,6 +1,8 @@
 package dev.tasuki.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.message.Beside;
+import dev.tasuki.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +38,8 @@ public record PlannedStep(
     Optional<String> noUndo,
     Optional<String> calls,
     List<String> locks,
-    List<String> guards) {
+    List<String> guards,
+    @Beside Text noUndoText) {
   /** What a line is, and which words it has. */
   public enum Kind {
     /** Its name. */
@@ -96,6 +99,7 @@ public record PlannedStep(
   }
 
   public PlannedStep {
+    noUndoText = Text.beside(noUndo.orElse(""), noUndoText);
     words = List.copyOf(words);
     locks = List.copyOf(locks);
     guards = List.copyOf(guards);

@@ -12,6 +12,7 @@ import dev.tasuki.definition.PhaseName;
 import dev.tasuki.definition.Step;
 import dev.tasuki.definition.Template;
 import dev.tasuki.definition.Undo;
+import dev.tasuki.message.Text;
 import dev.tasuki.pinned.ActionFacts;
 import dev.tasuki.pinned.PinnedRunbook;
 import dev.tasuki.plan.PlannedStep.Kind;
@@ -170,12 +171,12 @@ public final class PlannedSteps {
               }
             });
     Optional<String> undo = Optional.empty();
-    Optional<String> noUndo = Optional.empty();
+    Optional<Text> noUndo = Optional.empty();
     List<Step> own = List.of();
     if (facts.risk().changes()) {
       if (action.undo().isPresent()) {
         switch (action.undo().get()) {
-          case Undo.None none -> noUndo = Optional.of(none.why());
+          case Undo.None none -> noUndo = Optional.of(Text.literal(none.why()));
           case Undo.BySteps steps -> {
             undo = Optional.of("");
             own = steps.steps();
@@ -184,8 +185,8 @@ public final class PlannedSteps {
       } else {
         switch (facts.inverse()) {
           case Inverse.ByAction inverse -> undo = Optional.of(inverse.action());
-          case Inverse.NotNeeded reason -> noUndo = Optional.of(reason.why());
-          case Inverse.Unknown _ -> noUndo = Optional.of("");
+          case Inverse.NotNeeded reason -> noUndo = Optional.of(Text.unkeyed(reason.why()));
+          case Inverse.Unknown _ -> noUndo = Optional.of(Text.EMPTY);
         }
       }
     }
@@ -259,18 +260,16 @@ public final class PlannedSteps {
             cover.target().map(shown),
             cover.gate().map(Gate::ask).map(shown),
             called.undo(),
-            called.noUndo(),
+            called.noUndo().map(Text::english),
             called.calls(),
             cover.allLocks().stream().map(shown).toList(),
-            cover.guards().stream().map(GuardUse::guard).toList()));
+            cover.guards().stream().map(GuardUse::guard).toList(),
+            called.noUndo().orElse(Text.EMPTY)));
   }
 
   /** What only an action has. */
   private record Called(
-      Optional<String> risk,
-      Optional<String> undo,
-      Optional<String> noUndo,
-      Optional<String> calls) {
+      Optional<String> risk, Optional<String> undo, Optional<Text> noUndo, Optional<String> calls) {
     static final Called NOTHING =
         new Called(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }

@@ -790,6 +790,7 @@ components:
               calls: { type: string }
               locks: { type: array, items: { type: string } }
               guards: { type: array, items: { type: string } }
+              noUndoText: { $ref: "#/components/schemas/Text" }
         gates:
           type: array
           description: "The possible approval requests, and who may approve them."
